@@ -7,6 +7,16 @@ target_sources(castello_app PRIVATE
     cli/application.cpp
     cli/arguments.cpp
     cli/commandhelp.cpp
+    cli/help/backuphelp.cpp
+    cli/help/castlehelp.cpp
+    cli/help/clusterhelp.cpp
+    cli/help/fluxhelp.cpp
+    cli/help/inspecthelp.cpp
+    cli/help/keyhelp.cpp
+    cli/help/labhelp.cpp
+    cli/help/operatehelp.cpp
+    cli/help/providerhelp.cpp
+    cli/help/starthelp.cpp
     cli/commands/backups.cpp
     cli/commands/deploy.cpp
     cli/commands/diagram.cpp

@@ -1,14 +1,14 @@
 # SPDX-FileCopyrightText: 2026 The Castello developers
 # SPDX-License-Identifier: Apache-2.0
 #
-# All that a castle is made of; model/versions/catalogue.h reads it.
-#   usual       what new castles get
-#   assumed     what a castle has that names none. Never another: that would upgrade living castles
-#   releases    the newest good release known of each minor version, upwards, with the oldest and, if there is one,
-#               the newest minor version of Kubernetes that it takes. Upgrades go over these
-#   features    the first release that has something
-#   advisories  known faults: from a release on (else in all), until `fixed`, for castles `with` something;
-#               `fatal` where such a castle cannot work
+# The versions of all software that Castello installs; model/versions/catalogue.h reads it.
+#   usual       the version for new castles
+#   assumed     the version for a castle that sets none. Never change it: that would upgrade deployed clusters
+#   releases    the newest known good release of each minor version, ascending, with the oldest and, if there is one,
+#               the newest minor version of Kubernetes that it supports. Upgrades step through these releases
+#   features    the first release that has each feature
+#   advisories  known bugs: starting at `from` (default: all releases), until `fixed`, for castles `with` a feature;
+#               `fatal` if such a cluster cannot work
 
 talos: # Source: Talos pkg/machinery/compatibility
   title: Talos
@@ -26,8 +26,8 @@ talos: # Source: Talos pkg/machinery/compatibility
       fixed: v1.13.9
       with: longhorn
       source: siderolabs/extensions#1182
-      en: after an upgrade to it Longhorn attaches no volume, and going back does not help
-      it: dopo l’aggiornamento Longhorn non collega più alcun volume, e tornare indietro non serve
+      en: after an upgrade to this version, Longhorn cannot attach volumes, and a rollback does not fix it
+      it: dopo l’aggiornamento a questa versione Longhorn non riesce a collegare i volumi, e un rollback non risolve il problema
     - from: v1.12.0
       fixed: v1.12.5
       with: dataDisks
@@ -38,13 +38,13 @@ talos: # Source: Talos pkg/machinery/compatibility
       fixed: v1.13.0 # no commit names the report, so all of v1.12 counts
       with: encryptedUpgrade
       source: siderolabs/talos#12516
-      en: machines were reported unable to open their encrypted STATE after an upgrade from v1.11; try one worker first
-      it: sono state segnalate macchine che dopo l’aggiornamento da v1.11 non aprono più lo STATE cifrato; prova prima un solo worker
+      en: users have reported that machines cannot unlock their encrypted STATE partition after an upgrade from v1.11; upgrade one worker first
+      it: sono state segnalate macchine che dopo l’aggiornamento da v1.11 non riescono a sbloccare la partizione STATE cifrata; aggiorna prima un solo worker
     - fixed: v1.13.0
       with: diskGrowth
       source: siderolabs/talos#12991
-      en: the file system may stay small on a data disk that grew
-      it: il file system può restare piccolo su un disco dati ingrandito
+      en: the file system may keep its old size after a data disk is enlarged
+      it: il file system può mantenere la vecchia dimensione dopo l’ingrandimento di un disco dati
 
 kubernetes: # Source: Talos pkg/machinery/constants, DefaultKubernetesVersion
   title: Kubernetes
@@ -63,8 +63,8 @@ flux: # Source: flux2 cmd/flux/check.go
       with: charts
       fatal: true
       source: helmreleases.helm.toolkit.fluxcd.io
-      en: it refuses the castle’s HelmReleases, which have spec.install.strategy
-      it: rifiuta le HelmRelease del castello, che hanno spec.install.strategy
+      en: this version rejects the HelmReleases that Castello generates, because they use spec.install.strategy
+      it: questa versione rifiuta le HelmRelease generate da Castello, perché usano spec.install.strategy
 
 longhorn: # Source: the chart's kubeVersion; of 1.12.1 its release notes
   title: Longhorn
@@ -81,8 +81,8 @@ cilium:
       with: addressPool
       fatal: true
       source: ciliumloadbalancerippools.cilium.io
-      en: it has no address pool of cilium.io/v2
-      it: non ha il pool di indirizzi di cilium.io/v2
+      en: this version does not support load balancer address pools with the API version cilium.io/v2
+      it: questa versione non supporta i pool di indirizzi del load balancer con la versione API cilium.io/v2
 
 # The values in model/generate/flux are written for these.
 metallb: {title: MetalLB, usual: 0.16.1, assumed: 0.16.1, releases: {0.16.1: []}}

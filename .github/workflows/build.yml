@@ -25,7 +25,7 @@ jobs:
       options: --init --cap-add SYS_PTRACE # tests watch their programs with strace
     env:
       # This job cannot run the following tests, and lists them as skipped (tests/runner/allowed-skips.toml):
-      # - shared: those that read other projects' files (HACKING.md). These are tst_agetestkit, tst_awsrecordings,
+      # - shared: those that read other projects' files (CONTRIBUTING.md). These are tst_agetestkit, tst_awsrecordings,
       #   tst_proxmoxrecordings, tst_pvereplay, tst_pveschema, tst_sopssamples, and single cases of other tests.
       # - mount: the full-disk case of tst_clearerrors, because the container is not privileged.
       # - Those that need the programs of ./dev conformance: Flux, Kubernetes, moto, OpenTofu, sops and talosctl.

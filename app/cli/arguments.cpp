@@ -33,27 +33,26 @@ std::unexpected<Error> noCommand(const QString &word)
 {
     if (word.isEmpty()) {
         return failure(ErrorCode::InvalidInput,
-            Text::tr("say what to do; “castello help” lists the commands"));
+            Text::tr("no command given; “castello help” lists the commands"));
     }
     const QList<CommandHelp> group = commandsOfGroup(word);
     if (group.isEmpty() && isCastleFileName(word) && QFileInfo(word).isFile()) {
         return failure(ErrorCode::InvalidInput,
-            Text::tr("“%1” is a castle, and there is no display to show it on; say what to do with "
-                     "it, for example “castello validate %1”")
+            Text::tr("“%1” is a castle file, but no display is available to open it in a window; "
+                     "add a command, for example “castello validate %1”")
                 .arg(word));
     }
     if (group.isEmpty() && QFileInfo(word).isFile()) {
         return failure(ErrorCode::InvalidInput,
-            Text::tr("“%1” is a file, but none with the name of a castle; castles end in "
-                     ".castle.yaml")
+            Text::tr("“%1” is not a castle file; the name of a castle file ends in .castle.yaml")
                 .arg(word));
     }
     if (group.isEmpty()) {
         return failure(ErrorCode::InvalidInput,
-            Text::tr("“%1” is no command; “castello help” lists them").arg(word));
+            Text::tr("“%1” is not a command; “castello help” lists the commands").arg(word));
     }
     return failure(ErrorCode::InvalidInput,
-        Text::tr("say what to do with “%1”:\n%2").arg(word, commandList(group).chopped(1)));
+        Text::tr("“%1” needs a subcommand:\n%2").arg(word, commandList(group).chopped(1)));
 }
 
 } // namespace
@@ -74,7 +73,7 @@ Result<Arguments> parseArguments(const QStringList &words)
     for (const QString &option : parser.optionNames()) {
         if (!command->options.contains(option)) {
             return wrongUsage(
-                Text::tr("--%1 does not belong to this command").arg(option), *command);
+                Text::tr("--%1 is not an option of this command").arg(option), *command);
         }
     }
     Arguments arguments;
@@ -103,7 +102,7 @@ Result<Arguments> parseArguments(const QStringList &words)
     arguments.isOffline = parser.isSet(u"offline"_s);
     arguments.isForTofu = parser.isSet(u"for"_s);
     if (arguments.isForTofu && parser.value(u"for"_s) != u"tofu") {
-        return wrongUsage(Text::tr("--for takes “tofu”"), *command);
+        return wrongUsage(Text::tr("--for accepts only “tofu” (OpenTofu)"), *command);
     }
     arguments.isDark = parser.value(u"theme"_s) == u"dark";
     if (parser.isSet(u"theme"_s) && !arguments.isDark && parser.value(u"theme"_s) != u"light") {
@@ -114,7 +113,10 @@ Result<Arguments> parseArguments(const QStringList &words)
     arguments.follows = parser.isSet(u"follow"_s);
     arguments.isPrevious = parser.isSet(u"previous"_s);
     if (command->options.contains(u"to"_s) && arguments.destination.isEmpty()) {
-        return wrongUsage(Text::tr("name a provider of the castle with --to"), *command);
+        return wrongUsage(
+            Text::tr(
+                "use --to to specify the destination, which must be one of the castle's providers"),
+            *command);
     }
     if (parser.isSet(u"speed"_s)) {
         bool isNumber = false;

@@ -18,17 +18,41 @@ struct OptionHelp
     QStringList choices {}; ///< values that a shell offers
 };
 
-/// One command as it is documented and checked.
+struct CommandExample
+{
+    QString purpose; ///< translated
+    QString arguments; ///< what follows the command's name, as typed in a POSIX shell
+};
+
+/// One command as it is documented and checked. All its prose is translated.
 struct CommandHelp
 {
     QString name; ///< `lab status` counts as one
-    QString synopsis; ///< positional arguments, for example `FILE PATH VALUE`
-    QString description; ///< translated, one line
-    QStringList options; ///< long names that the command takes
+    QString synopsis {}; ///< positional arguments, for example `FILE PATH VALUE`
+    QString summary; ///< a short phrase for lists and completions
+    QString description; ///< whole sentences
+    QStringList options {}; ///< long names that the command takes
     int leastPositional = 0;
     int mostPositional = 0;
+    QList<CommandExample> examples;
+    QString onSuccess {}; ///< what exit code 0 means; empty = the general text
+    QString onFailure {}; ///< the same for exit code 1
+    QString onFindings {}; ///< the same for exit code 2; empty = the command never returns it
+
+    /// `castello plan my.castle.yaml --destroy`
+    [[nodiscard]] QString commandLine(const CommandExample &example) const;
+    /// The meanings of the exit codes, beginning with 0.
+    [[nodiscard]] QStringList exitCodes() const;
 };
 
+/// The commands for one kind of task.
+struct CommandGroup
+{
+    QString title; ///< translated
+    QList<CommandHelp> commands {};
+};
+
+[[nodiscard]] const QList<CommandGroup> &commandGroups();
 [[nodiscard]] const QList<OptionHelp> &optionHelp();
 /// Every command, in the order of the help text.
 [[nodiscard]] const QList<CommandHelp> &commandHelp();

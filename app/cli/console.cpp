@@ -128,7 +128,8 @@ Result<void> Console::confirm(const QString &question, const QString &expected) 
     if (!m_isTerminal || !input.open(stdin, QIODevice::ReadOnly | QIODevice::Text)) {
         return failure(ErrorCode::InvalidInput,
             QCoreApplication::translate("castello::cli",
-                "nobody is there to ask; nothing was done. Add --yes to go ahead"));
+                "cannot ask for confirmation without an interactive terminal; nothing was done. "
+                "Add --yes to go ahead"));
     }
     std::fputs((printableLines(question) + u' ').toUtf8().constData(), stderr);
     std::fflush(stderr);

@@ -148,11 +148,11 @@ void Interrupt::stopQuietly()
 
 void Interrupt::requestStop()
 {
-    std::fputs(
-        QCoreApplication::translate("castello::cli",
-            "\nStopping; what runs is brought to a safe point. Press again to end at once.\n")
-            .toUtf8()
-            .constData(),
+    std::fputs(QCoreApplication::translate("castello::cli",
+                   "\nStopping as soon as the running steps reach a safe point. Press Ctrl+C again "
+                   "to exit immediately.\n")
+                   .toUtf8()
+                   .constData(),
         stderr);
     if (m_notifier) {
         m_notifier->setEnabled(false);

@@ -26,13 +26,14 @@ Result<void> takeToProvider(const Arguments &arguments, OpenedCastle &opened)
     }
     if (!arguments.target.provider.isEmpty() && there->providers.size() > 1) {
         return failure(ErrorCode::InvalidInput,
-            Text::tr("the castle spans %1, and a command works on all of it; leave --provider out")
+            Text::tr("the castle uses several providers (%1), and a command applies to all of "
+                     "them; omit --provider")
                 .arg(there->providers.keys().join(u", ")));
     }
     if (there->replica && countObstacles(validate(*there), opened.purpose) > 0) {
         return failure(ErrorCode::InvalidInput,
-            Text::tr(
-                "the castle cannot live at “%1” as it is; “castello port FILE --to %1” says why")
+            Text::tr("the castle cannot be deployed on “%1” without changes; “castello port FILE "
+                     "--to %1” shows why")
                 .arg(there->replica->provider));
     }
     opened.castle = *there;

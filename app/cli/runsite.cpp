@@ -24,8 +24,8 @@ Result<void> askConsent(const Site &site, const Plan &plan, const Console &conso
 {
     return plan.purpose == Plan::Purpose::Destroy
         ? console.confirm(std::ranges::contains(plan.steps, StepKind::BackUpVolumes, &Step::kind)
-                  ? Text::tr("Everything on these machines but the volumes will be lost. Type the "
-                             "castle's name to go ahead:")
+                  ? Text::tr("Everything on these machines except the volumes will be lost. Type "
+                             "the castle's name to go ahead:")
                   : Text::tr("Everything on these machines will be lost. Type the castle's name to "
                              "go ahead:"),
               site.castle.name)
@@ -48,7 +48,7 @@ void reportFailures(const RunOutcome &outcome, const PlannedWorld &planned, cons
         console.note(u"castello: %1: %2"_s.arg(step ? title(*step) : id, error.toString()));
         if (const auto diagnosis
             = step ? diagnose(*step, error, planned.cluster->site->scope) : std::nullopt) {
-            console.note(Text::tr("    most likely: %1 %2", "cause, remedy")
+            console.note(Text::tr("    likely cause: %1 %2", "cause, remedy")
                     .arg(diagnosis->cause, diagnosis->remedy.toString()));
         }
     }
@@ -67,7 +67,7 @@ Result<int> reportVerification(const Verification &found, const Console &console
 {
     const Plan &plan = found.now.plan;
     for (const QString &leftover : found.leftovers) {
-        console.note(Text::tr("left over: %1").arg(leftover));
+        console.note(Text::tr("resource that was not deleted: %1").arg(leftover));
     }
     if (!plan.isEmpty()) {
         showPlan(console, plan);
@@ -79,8 +79,8 @@ Result<int> reportVerification(const Verification &found, const Console &console
         found.now.cluster->suggest(Suggestion::Kubeconfig));
     console.print(plan.purpose == Plan::Purpose::Deploy
             ? access.after(Text::tr("Done: all machines are ready (%1).").arg(plan.machines.size()))
-            : Text::tr("Done: no VM, disk or other resource of %1 is left. Images "
-                       "stay for the next time.")
+            : Text::tr("Done: no VM, disk or other resource of %1 is left. Images are kept for the "
+                       "next deploy.")
                   .arg(found.now.cluster->castle.name));
     return 0;
 }

@@ -41,7 +41,7 @@ Result<void> savePlan(const QString &path,
     if (const auto written = replaceFile(path, QJsonDocument(saved).toJson()); !written) {
         return writeFailure(written.error(),
             ErrorCode::InvalidInput,
-            Text::tr("the plan cannot be written to %1 (%2); choose another place")
+            Text::tr("the plan cannot be written to %1 (%2); choose another path")
                 .arg(path, written.error().detail));
     }
     return {};
@@ -63,10 +63,9 @@ Result<Plan> readSavedPlan(
     }
     if (saved.value("for"_L1).toObject() != purposeOf(document, arguments)) {
         return failure(ErrorCode::Conflict,
-            Text::tr(
-                "the plan %1 was made for another castle file, for this one before it was "
-                "changed, or for another place (the lab, or your providers); nothing was done. "
-                "Make the plan again")
+            Text::tr("the plan %1 was created for another castle file, another version of this "
+                     "file, or another target (the lab or your providers); nothing was done. "
+                     "Create the plan again")
                 .arg(path));
     }
     return plan;

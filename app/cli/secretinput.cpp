@@ -34,7 +34,8 @@ Result<Secret> readSecretLine(const QString &prompt)
     }
     if (line.isEmpty()) {
         return failure(ErrorCode::InvalidInput,
-            QCoreApplication::translate("castello::cli", "nothing was typed; nothing was stored"));
+            QCoreApplication::translate(
+                "castello::cli", "no secret was typed; nothing was stored"));
     }
     return Secret(std::move(line));
 }
@@ -58,8 +59,8 @@ Result<Secret> readPassphrase(PassphraseKeyStore::Purpose purpose)
     if (!passphrase || purpose == PassphraseKeyStore::Purpose::OpenFile) {
         return passphrase;
     }
-    const auto again = readSecretLine(
-        QCoreApplication::translate("castello::cli", "The same again, for the new file:"));
+    const auto again = readSecretLine(QCoreApplication::translate(
+        "castello::cli", "Repeat the passphrase for the new key file:"));
     if (!again || *again != *passphrase) {
         return failure(ErrorCode::InvalidInput,
             QCoreApplication::translate(

@@ -32,7 +32,7 @@ QJsonArray showFindings(const Console &console, const FluxExamination &found, co
         shown.append(object);
     }
     if (found.findings.isEmpty()) {
-        console.print(Text::tr("Nothing found."));
+        console.print(Text::tr("No problems found."));
     }
     return shown;
 }
@@ -40,8 +40,8 @@ QJsonArray showFindings(const Console &console, const FluxExamination &found, co
 QJsonArray showForecasts(const Console &console, const FluxExamination &found)
 {
     if (!found.forecasts.isEmpty()) {
-        console.print(
-            Text::tr("On a new cluster, estimated time from Flux's start until these answer:"));
+        console.print(Text::tr("Estimated time on a new cluster from the start of Flux until each "
+                               "of these applications responds:"));
     }
     QJsonArray shown;
     for (const FluxForecast &forecast : found.forecasts) {
@@ -49,9 +49,9 @@ QJsonArray showForecasts(const Console &console, const FluxExamination &found)
         const QString time
             = u"  %1:%2  "_s.arg(seconds / 60, 2).arg(seconds % 60, 2, 10, QChar(u'0'));
         console.print(time
-            + (forecast.path.isEmpty()
-                    ? forecast.name
-                    : Text::tr("%1, after %2").arg(forecast.name, forecast.path.join(u" → "))));
+            + (forecast.path.isEmpty() ? forecast.name
+                                       : Text::tr("%1, after its dependencies %2")
+                                             .arg(forecast.name, forecast.path.join(u" → "))));
         shown.append(QJsonObject {{u"name"_s, forecast.name},
             {u"seconds"_s, seconds},
             {u"after"_s, QJsonArray::fromStringList(forecast.path)}});
@@ -86,7 +86,7 @@ Result<int> showDoctor(const Console &console,
 {
     if (folders.isEmpty()) {
         return failure(ErrorCode::NotFound,
-            Text::tr("%1 holds no Kustomization of Flux; name the top of a Flux repository")
+            Text::tr("%1 contains no Flux Kustomization; specify the root of a Flux repository")
                 .arg(place));
     }
     QJsonArray clusters;
@@ -95,7 +95,8 @@ Result<int> showDoctor(const Console &console,
         const FluxExamination found = examineFlux(files, folder);
         if (!found.findings.isEmpty() && found.findings.first().file.isEmpty()) {
             return failure(ErrorCode::NotFound,
-                Text::tr("the repository has no folder %1; name one from its top, or none")
+                Text::tr("the repository has no folder %1; specify a path relative to the "
+                         "repository root, or omit the folder")
                     .arg(folder));
         }
         console.print(Text::tr("%1: %2, %3")
@@ -103,7 +104,8 @@ Result<int> showDoctor(const Console &console,
                     Text::tr("%n Kustomization(s)", nullptr, found.kustomizations),
                     Text::tr("%n HelmRelease(s)", nullptr, found.releases)));
         if (!found.unread.isEmpty()) {
-            console.print(Text::tr("Not read (another source, or a variable in the path): %1")
+            console.print(Text::tr("Kustomizations that were not checked (they use another source, "
+                                   "or their path contains a variable): %1")
                     .arg(found.unread.join(u", ")));
         }
         clusters.append(QJsonObject {{u"path"_s, folder},

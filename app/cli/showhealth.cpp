@@ -127,7 +127,8 @@ void showUsage(const Console &console, QList<UsageSeries> current, bool isAll)
     }
     printTable(console, rows);
     if (!isAll && pods > kMostPods) {
-        console.print(Text::tr("--all lists %n more pod(s).", nullptr, int(pods - kMostPods)));
+        console.print(
+            Text::tr("Add --all to list %n more pod(s).", nullptr, int(pods - kMostPods)));
     }
     console.printJson({{u"usage"_s, all}});
 }

@@ -52,7 +52,7 @@ void printPassedBy(const QList<ImportNote> &notes, const Console &console)
         QStringList shown = names.mid(0, kMostNames);
         if (names.size() > kMostNames) {
             shown.append(
-                Text::tr("%n more, which --json names", nullptr, int(names.size() - kMostNames)));
+                Text::tr("%n more (--json lists all)", nullptr, int(names.size() - kMostNames)));
         }
         console.print(u"  %1: %2"_s.arg(shown.join(u", "_s), reason));
     }

@@ -32,7 +32,7 @@ QString mark(Action action)
 QString attributeText(const AttributeChange &change)
 {
     if (change.attribute == "changedSettings"_L1) {
-        return Text::tr("machine config: other values of %1").arg(change.after);
+        return Text::tr("machine config: changed values in %1").arg(change.after);
     }
     if (change.before.isEmpty()) {
         return u"%1 = %2"_s.arg(change.attribute, change.after);

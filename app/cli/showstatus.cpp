@@ -107,9 +107,9 @@ StateWords wordsOf(State state)
     case State::Stopped:
         return {Text::tr("stopped"), u"stopped"_s};
     case State::Silent:
-        return {Text::tr("no answer"), u"silent"_s};
+        return {Text::tr("no response"), u"silent"_s};
     case State::Maintenance:
-        return {Text::tr("waits for its config"), u"maintenance"_s};
+        return {Text::tr("waiting for config"), u"maintenance"_s};
     case State::Joining:
         return {Text::tr("joining"), u"joining"_s};
     case State::NotReady:
@@ -221,8 +221,8 @@ void showStatus(const Console &console,
     const QStringList missing = world.gitOps ? world.gitOps->missing : QStringList();
     if (!missing.isEmpty()) {
         console.print(
-            Text::tr("  missing, since Flux does not apply it: %1. Deploy, or put back what "
-                     "was taken out of the workloads repository")
+            Text::tr("  objects that are missing, because Flux does not apply them: %1. Deploy "
+                     "again, or restore the files that were removed from the workloads repository")
                 .arg(missing.join(u", ")));
     }
     if (const auto other = othersLease(cluster, world.vms)) {
@@ -230,20 +230,20 @@ void showStatus(const Console &console,
     }
     const auto end = endOfLife(site, ownership);
     if (end) {
-        console.print(Text::tr("  expires on %1")
+        console.print(Text::tr("  the cluster's lifetime (metadata.lifetime) ends on %1")
                 .arg(QLocale().toString(end->toLocalTime(), QLocale::ShortFormat)));
     }
     QJsonObject available;
     for (const VersionOffer &offer :
         versionOffers(site.castle, publishedVersions(site.stateFolder))) {
-        console.print(Text::tr("  available: %1 %2 (versions.%3 is %4)")
+        console.print(Text::tr("  upgrade available: %1 %2 (versions.%3 is %4)")
                 .arg(offer.title, offer.offered, offer.key, offer.locked));
         available[offer.key] = offer.offered;
     }
     QJsonArray disputed;
     for (const DisputedVm &vm : ownership.disputed) {
         const QString reason = adoptionRemedy(vm, site.scope).after(vm.reason);
-        console.print(Text::tr("  not touched: VM %1 (%2) on %3: %4")
+        console.print(Text::tr("  left unchanged: VM %1 (%2) on %3: %4")
                 .arg(vm.vm.id, vm.vm.name, vm.vm.host.toString(), reason));
         disputed.append(QJsonObject {{u"vmid"_s, idToJson(vm.vm.id)}, {u"reason"_s, reason}});
     }

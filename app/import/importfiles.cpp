@@ -33,8 +33,7 @@ QDir commonFolder(const QStringList &paths)
 
 QString largerThanTheLimit()
 {
-    return ImportText::tr("is larger than %1 MiB, which is the most that is imported")
-        .arg(kLargestImportedFile >> 20);
+    return ImportText::tr("larger than the import limit of %1 MiB").arg(kLargestImportedFile >> 20);
 }
 
 class FileCollector
@@ -69,7 +68,8 @@ public:
             && (!isWanted || !info.isFile()
                 || !isInside(m_folder.path(), m_folder.filePath(name)))) {
             passBy(name,
-                isWanted ? ImportText::tr("is a link that is not followed") : noInputRemark());
+                isWanted ? ImportText::tr("symbolic link, which the import does not follow")
+                         : noInputRemark());
         } else if (info.size() > kLargestImportedFile
             && (!isNamed || !isWanted || info.suffix().isEmpty())) {
             passBy(name, largerThanTheLimit());
@@ -103,7 +103,8 @@ private:
     static std::unexpected<Error> tooMuch()
     {
         return failure(ErrorCode::InvalidInput,
-            ImportText::tr("These are more than %1 files or %2 MiB; name the folder of one cluster")
+            ImportText::tr("The import is limited to %1 files and %2 MiB; specify the folder of a "
+                           "single cluster")
                 .arg(kMostImportedFiles)
                 .arg(kLargestImport >> 20));
     }
@@ -129,8 +130,7 @@ Result<QByteArray> readImportedFile(const QString &path)
     const QString shown = QDir::toNativeSeparators(path);
     if (!(path == u"-" ? file.open(stdin, QIODevice::ReadOnly) : file.open(QIODevice::ReadOnly))) {
         return failure(ErrorCode::NotFound,
-            ImportText::tr("“%1” is no file that can be read; name the files to import")
-                .arg(shown));
+            ImportText::tr("“%1” is not a readable file; specify the files to import").arg(shown));
     }
     QByteArray text;
     for (QByteArray piece; file.size() <= kLargestImportedFile

@@ -125,7 +125,8 @@ Async<Secret> controlPlaneConfigOf(QString talosconfig, ImportAccess access, std
         }
     }
     co_return failure(ErrorCode::NotFound,
-        ImportText::tr("no control plane answers; only those have the cluster's secrets"));
+        ImportText::tr("no control plane node responds, and only control plane nodes have the "
+                       "cluster's secrets"));
 }
 
 } // namespace castello

@@ -27,7 +27,7 @@ QStringList rowsOf(const CommandHelp &command)
 {
     const QString group
         = command.name.contains(u' ') ? command.name.section(u' ', 0, 0) : QString();
-    QStringList rows {row(group, command.name.section(u' ', -1), command.description)};
+    QStringList rows {row(group, command.name.section(u' ', -1), command.summary)};
     if (!group.isEmpty()) {
         rows << row({}, group, membersOf(group));
     }
@@ -37,7 +37,7 @@ QStringList rowsOf(const CommandHelp &command)
     for (const OptionHelp &option : optionsOf(command)) {
         rows << row(command.name, u"--"_s + option.name, option.description);
     }
-    return rows << row(command.name, u"--help"_s, u"tell its options"_s);
+    return rows << row(command.name, u"--help"_s, u"Show the help of this command"_s);
 }
 
 QStringList rowsOf(const OptionHelp &option)

@@ -20,15 +20,43 @@ QString manEntry(const QString &term, const QString &description)
     return u".TP\n\\fB%1\\fR\n%2"_s.arg(roff(term), roff(description));
 }
 
+QString exitCodeLine(const CommandHelp &command)
+{
+    QString line = u"Exit codes:"_s;
+    int code = 0;
+    for (const QString &meaning : command.exitCodes()) {
+        line += u" (%1) %2"_s.arg(code++).arg(meaning);
+    }
+    return line;
+}
+
+QString markdownEntry(const CommandHelp &command)
+{
+    QString text = u"### %1\n\n`%2`\n\n%3\n\n```sh\n"_s.arg(
+        command.name, usageOf(command), command.description);
+    for (const CommandExample &example : command.examples) {
+        text += u"# %1\n%2\n"_s.arg(example.purpose, command.commandLine(example));
+    }
+    return text + u"```\n\n"_s + exitCodeLine(command);
+}
+
 } // namespace
 
 QString manCommands()
 {
-    QStringList entries;
-    for (const CommandHelp &command : commandHelp()) {
-        entries << manEntry(usageOf(command), command.description);
+    QStringList lines;
+    for (const CommandGroup &group : commandGroups()) {
+        lines << u".SS "_s + roff(group.title);
+        for (const CommandHelp &command : group.commands) {
+            lines << manEntry(usageOf(command), command.summary + u". "_s + command.description);
+            for (const CommandExample &example : command.examples) {
+                lines << u".IP\n%1:\n.br\n.B %2"_s.arg(
+                    roff(example.purpose), roff(command.commandLine(example)));
+            }
+            lines << u".IP"_s << roff(exitCodeLine(command));
+        }
     }
-    return entries.join(u'\n');
+    return lines.join(u'\n');
 }
 
 QString manOptions()
@@ -42,18 +70,14 @@ QString manOptions()
 
 QString markdownCommands()
 {
-    QStringList rows;
-    for (const CommandHelp &command : commandHelp()) {
-        QStringList options;
-        for (const OptionHelp &option : optionsOf(command)) {
-            options << u"`--%1`"_s.arg(option.name);
+    QStringList blocks;
+    for (const CommandGroup &group : commandGroups()) {
+        blocks << u"## "_s + group.title;
+        for (const CommandHelp &command : group.commands) {
+            blocks << markdownEntry(command);
         }
-        rows << u"| `%1` | %2 | %3 |"_s.arg(
-            u"%1 %2"_s.arg(command.name, command.synopsis).trimmed(),
-            command.description,
-            options.join(u' '));
     }
-    return rows.join(u'\n');
+    return blocks.join(u"\n\n"_s);
 }
 
 QString markdownOptions()

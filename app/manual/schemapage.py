@@ -10,24 +10,8 @@ from typing import Any
 
 Schema = dict[str, Any]
 
-HEAD = """<!-- Made by ./dev docs from resources/castle.schema.json. -->
-# The castle file
-
-One YAML file, `NAME.castle.yaml`, that begins with `apiVersion: castello/v1` and `kind: Castle`. Start from
-[the sample](../resources/samples/tazlab.castle.yaml); editors complete it with [the schema](../resources/castle.schema.json).
-`castello set FILE groups.worker.count 4` changes one value, `castello validate FILE` checks all ([rules](rules.md)).
-
-A **bold** key is required where the key above it is there. NAME is a name of your choice.
-
-A patch is a part of a Talos machine config, a whole Talos document, or a file beside the castle:
-
-```yaml
-cluster:
-  patches:
-    - machine: {kubelet: {extraArgs: {max-pods: "200"}}}
-    - {apiVersion: v1alpha1, kind: WatchdogTimerConfig, device: /dev/watchdog0}
-    - "@talos/oidc.yaml"
-```"""
+# The page's introduction, and under a heading for each section the examples of its keys.
+TEMPLATE = Path(__file__).parent / "templates/castle-file.md"
 
 
 def resolved(schema: Schema, definitions: Schema) -> Schema:
@@ -67,12 +51,14 @@ def rows_of(schema: Schema, prefix: str, definitions: Schema) -> Iterator[str]:
 
 
 def page(schema: Schema) -> Iterator[str]:
-    yield HEAD
+    introduction, *sections = TEMPLATE.read_text(encoding="utf-8").split("\n## ")
+    examples = dict(section.split("\n", 1) for section in sections)
+    yield introduction.rstrip()
     for name, section in schema["properties"].items():
         if "const" not in section:
-            need = " Required." if name in schema["required"] else ""
-            yield f"\n## {name}\n\n{section['description']}{need}\n"
-            yield "| key | value | default | meaning |\n|---|---|---|---|"
+            need = " This section is required." if name in schema["required"] else ""
+            yield f"\n## {name}\n\n{section['description']}{need}\n\n{examples[name].strip()}\n"
+            yield "| Key | Value | Default | Meaning |\n|---|---|---|---|"
             yield from rows_of(section, "", schema["$defs"])
 
 

@@ -9,7 +9,7 @@ set(data ${CMAKE_INSTALL_DATADIR})
 install(TARGETS castello castello-lab)
 
 # Laid out as in the sources, for the links between the pages.
-set(pages README.md SECURITY.md ARCHITECTURE.md HACKING.md)
+set(pages README.md SECURITY.md ARCHITECTURE.md CONTRIBUTING.md CHANGELOG.md)
 list(TRANSFORM pages PREPEND ${CMAKE_SOURCE_DIR}/)
 install(FILES ${pages} ${CMAKE_SOURCE_DIR}/LICENSE TYPE DOC)
 install(DIRECTORY ${CMAKE_SOURCE_DIR}/docs TYPE DOC)

@@ -73,9 +73,9 @@ Async<int> providerCheck(Arguments arguments, const Console *console, std::stop_
         co_return 1;
     }
     console->print(there->replica
-            ? Text::tr("The credentials, the quota and the dry runs pass. Creating a load balancer "
-                       "has no dry run, and was not checked.")
-            : Text::tr("A deploy has what it needs there."));
+            ? Text::tr("The AWS credentials are valid, the quota is sufficient and the dry runs "
+                       "pass. Creating a load balancer has no dry run, and was not checked.")
+            : Text::tr("The provider has everything that a deploy needs."));
     co_return 0;
 }
 

@@ -31,7 +31,7 @@ Result<QUrl> pageOf(const Castle &castle, const VmRef &place, ProviderPage which
             castle.providers.value(place.host.provider), place);
     }
     return failure(
-        ErrorCode::NotFound, Text::tr("Castello knows no web interface of this provider"));
+        ErrorCode::NotFound, Text::tr("Castello cannot open a web interface for this provider"));
 }
 
 /// Where the item is drawn; for one that has no host, at the first provider.
@@ -55,7 +55,8 @@ Result<QUrl> providerPage(const Workspace &workspace, const QString &path, Provi
     }
     if (workspace.access.place() == Place::Lab) {
         return failure(ErrorCode::NotFound,
-            Text::tr("The lab has no web interface; switch to the castle's own providers"));
+            Text::tr(
+                "The simulated lab has no web interface; switch to the castle's real providers"));
     }
     const Castle &castle = workspace.session.castle();
     if (kind == ItemKind::Host) {
@@ -67,7 +68,7 @@ Result<QUrl> providerPage(const Workspace &workspace, const QString &path, Provi
     const ObservedVm *vm = machine == machines.cend() ? nullptr : workspace.live.vmOf(machine->id);
     if (vm == nullptr) {
         return failure(
-            ErrorCode::NotFound, Text::tr("This machine has no VM yet; a deploy makes it"));
+            ErrorCode::NotFound, Text::tr("This machine has no VM yet; deploy to create it"));
     }
     return pageOf(castle, vm->ref(), which);
 }

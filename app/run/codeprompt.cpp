@@ -67,7 +67,7 @@ struct CodePrompt::Queue
         }
         queue->leave(&question);
         if (!question.code || question.code->isEmpty()) {
-            co_return failure(ErrorCode::Cancelled, tr("no code was given"));
+            co_return failure(ErrorCode::Cancelled, tr("no two-factor code was entered"));
         }
         co_return *question.code;
     }

@@ -64,7 +64,8 @@ Async<void> runDrill(
     const Vitals before = vitalsFromJson(first);
     if (before.gauges.isEmpty() || !before.isWhole()) {
         co_return failure(ErrorCode::Conflict,
-            Text::tr("A drill begins with everything up; see Health for what is not."));
+            Text::tr("A failure drill can start only when everything is up. See Health for the "
+                     "components that are down."));
     }
     tell(before);
     CASTELLO_CO_CHECK(askLab(lab, begin, stop));

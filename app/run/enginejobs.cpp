@@ -105,7 +105,8 @@ Async<SitePointer> openLivingSite(SiteRequest job, std::stop_token stop, Reach r
     CASTELLO_CO_TRY(there, isThere(job.target.place, stop));
     if (!there) {
         co_return failure(ErrorCode::NotFound,
-            Text::tr("the lab does not run, and its secrets are gone with it: deploy to it first"));
+            Text::tr("the simulated lab is not running, so its secrets no longer exist: deploy to "
+                     "the lab first"));
     }
     job.labSpeed.reset();
     co_return co_await openSite(job, reach, stop);
@@ -162,7 +163,11 @@ Async<RunResult> runJob(SiteRequest job,
     view.runBegins = [&](const PlannedWorld &now) {
         for (const Step &step : std::as_const(plan.steps)) {
             if (now.plan.findStep(step.id) == nullptr) {
-                batch->add({step.id, StepState::Succeeded, Text::tr("was done meanwhile"), {}, {}});
+                batch->add({step.id,
+                    StepState::Succeeded,
+                    Text::tr("this step was already completed in the meantime"),
+                    {},
+                    {}});
             }
         }
     };

@@ -17,7 +17,7 @@ Result<Secret> PassphrasePrompt::ask(PassphraseKeyStore::Purpose purpose)
         m_answered.wait(&m_mutex);
     }
     if (!m_answer) {
-        return failure(ErrorCode::Cancelled, tr("no passphrase was given"));
+        return failure(ErrorCode::Cancelled, tr("no passphrase was entered"));
     }
     return *std::exchange(m_answer, {});
 }

@@ -45,11 +45,12 @@ PortDialog::PortDialog(const Castle &castle, const QString &cloud, QWidget *pare
 {
     setObjectName(u"portDialog"_s);
     setAttribute(Qt::WA_DeleteOnClose);
-    setWindowTitle(tr("%1 at %2: portability report").arg(castle.name, cloud));
+    setWindowTitle(
+        tr("Castle %1 on provider %2: cloud portability report").arg(castle.name, cloud));
     const PortReport report = portReport(castle, cloud);
     auto *page = new QTextBrowser;
     page->setObjectName(u"portRows"_s);
-    page->setAccessibleName(tr("Portability report"));
+    page->setAccessibleName(tr("Cloud portability report"));
     page->setHtml(pageOf(report));
     auto *cost = new QLabel(tr("Cost: %1").arg(report.cost));
     cost->setObjectName(u"portCost"_s);
@@ -68,7 +69,7 @@ PortDialog::PortDialog(const Castle &castle, const QString &cloud, QWidget *pare
 void PortDialog::askToContinue()
 {
     m_buttons->setStandardButtons(QDialogButtonBox::Cancel);
-    m_buttons->addButton(tr("C&ontinue"), QDialogButtonBox::AcceptRole)
+    m_buttons->addButton(tr("C&ontinue the deploy"), QDialogButtonBox::AcceptRole)
         ->setObjectName(u"portContinue"_s);
 }
 

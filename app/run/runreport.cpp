@@ -25,7 +25,8 @@ void tellComplete(RunReport &report, const RunResult &result, Place place)
         report.kind = RunReport::Kind::Destroyed;
         report.summary = Text::tr("%1 is destroyed: no VM, disk or other resource is left.")
                              .arg(report.plan.castleName);
-        report.remedy = Text::tr("The drawing and the images stay: you can deploy again.");
+        report.remedy
+            = Text::tr("The castle file and the Talos images are kept, so you can deploy again.");
         return;
     }
     report.kind = RunReport::Kind::Deployed;
@@ -39,7 +40,7 @@ void tellComplete(RunReport &report, const RunResult &result, Place place)
 
 void tellUnverified(RunReport &report, const RunResult &result)
 {
-    report.summary = Text::tr("All steps are done, but verification failed.");
+    report.summary = Text::tr("All steps are done, but verification of the result failed.");
     if (!result.verification) {
         report.remains = result.verification.error().toString();
         report.remedy = Text::tr("Plan again: the new plan says what is still to do.");
@@ -47,7 +48,7 @@ void tellUnverified(RunReport &report, const RunResult &result)
     }
     report.remains = result.verification->leftovers.join(u'\n');
     report.remedy = result.verification->leftovers.isEmpty()
-        ? Text::tr("Review the new plan and run it: it shows what differs.")
+        ? Text::tr("Review the new plan and run it: it shows what differs from the castle.")
         : result.verification->advice;
 }
 
@@ -55,7 +56,7 @@ QString remainsText(const RunOutcome &outcome)
 {
     const int remain = int(outcome.notDone.size());
     return QStringList {Text::tr("%n step(s) remain.", nullptr, remain),
-        Text::tr("%n step(s) are done and stay done.", nullptr, outcome.succeeded)}
+        Text::tr("%n step(s) are completed and will not be repeated.", nullptr, outcome.succeeded)}
         .join(u' ');
 }
 
@@ -67,8 +68,9 @@ void tellCancelled(RunReport &report)
         : Text::tr("You cancelled the destruction of %1.").arg(report.plan.castleName);
     report.remains = remainsText(report.outcome);
     report.remedy = report.plan.purpose == Plan::Purpose::Deploy
-        ? Text::tr("Resume continues from here; Destroy removes what exists.")
-        : Text::tr("Resume continues from here.");
+        ? Text::tr("Resume continues the deploy from where it stopped; Destroy removes the "
+                   "existing resources.")
+        : Text::tr("Resume continues the run from where it stopped.");
 }
 
 void tellFailed(RunReport &report, const CommandScope &scope)
@@ -82,7 +84,7 @@ void tellFailed(RunReport &report, const CommandScope &scope)
         report.command = report.command ? report.command : error.remedy.command;
         if (const auto diagnosis = step ? diagnose(*step, error, scope) : std::nullopt) {
             report.command = report.command ? report.command : diagnosis->remedy.command;
-            failures.append(Text::tr("Most likely: %1 %2", "cause, remedy")
+            failures.append(Text::tr("Most likely cause: %1 %2", "cause, remedy")
                     .arg(diagnosis->cause, diagnosis->remedy.toString()));
         }
     }
@@ -90,11 +92,14 @@ void tellFailed(RunReport &report, const CommandScope &scope)
     report.remains = remainsText(report.outcome);
     if (report.outcome.blocked > 0) {
         report.remains += u' '
-            + Text::tr("%n of them waited for what failed.", nullptr, report.outcome.blocked);
+            + Text::tr("%n of the remaining steps depend(s) on a failed step.",
+                nullptr,
+                report.outcome.blocked);
     }
-    report.remedy = isUnreachable
-        ? Text::tr("Make sure the provider is reachable, then Retry: it continues from here.")
-        : Text::tr("Fix the cause, then Retry: it continues from here and repeats nothing.");
+    report.remedy = isUnreachable ? Text::tr("Make sure the provider is reachable, then Retry: the "
+                                             "run continues from where it stopped.")
+                                  : Text::tr("Fix the cause, then Retry: the run continues from "
+                                             "where it stopped, and repeats nothing.");
 }
 
 /// However the run ended.
@@ -114,8 +119,8 @@ void tellLabGone(RunReport &report)
     report.kind = RunReport::Kind::Failed;
     report.summary = Text::tr("The lab stopped during the run.");
     report.remains = remainsText(report.outcome);
-    report.remedy
-        = Text::tr("Retry starts a new lab. It is empty, so everything is created again.");
+    report.remedy = Text::tr("Retry starts the simulated lab again. The lab is then empty, so "
+                             "everything is created again.");
 }
 
 } // namespace
@@ -163,7 +168,7 @@ RunReport worldHasChanged(const Plan &plan)
     report.plan = plan;
     report.summary
         = Text::tr("Nothing was done: the cluster has changed since this plan was made.");
-    report.remedy = Text::tr("Look at the new plan and start again.");
+    report.remedy = Text::tr("Review the new plan and start again.");
     return report;
 }
 
@@ -173,7 +178,7 @@ RunReport nothingToDo(const Plan &plan)
     report.plan = plan;
     report.kind = RunReport::Kind::NothingToDo;
     report.summary = plan.purpose == Plan::Purpose::Destroy
-        ? Text::tr("Nothing to destroy: nothing of %1 exists here.").arg(plan.castleName)
+        ? Text::tr("Nothing to destroy: %1 has no resources on this target.").arg(plan.castleName)
         : Text::tr("Nothing to do: everything is up to date.");
     return report;
 }

@@ -75,8 +75,8 @@ QString SiteAccess::obstacleAt(Place place) const
             .arg(usualKind().title);
     }
     if (!castle.id || m_session->path().isEmpty()) {
-        return tr("This castle is a sample or was never saved. Save it as your own castle: that "
-                  "gives it an identity of its own.");
+        return tr("This castle is a sample or was never saved. Save it as your own castle, so that "
+                  "it gets its own castle ID.");
     }
     return {};
 }
@@ -125,7 +125,8 @@ Result<SiteRequest> SiteAccess::request(Plan::Purpose purpose)
     }
     if (!cloud().isEmpty() && countObstacles(validate(there), purpose) > 0) {
         return failure(ErrorCode::InvalidInput,
-            tr("The castle cannot be deployed at %1; Castle ▸ Portability report says why.")
+            tr("The castle cannot be deployed on %1. See Castle ▸ Cloud portability report for the "
+               "reasons.")
                 .arg(cloud()));
     }
     if (const auto opened = m_target.isLab() ? m_keys : keyStore(); !opened) {

@@ -56,7 +56,7 @@ void DesktopNotifier::notify(
     const QVariantMap hints {{u"desktop-entry"_s, QGuiApplication::desktopFileName()},
         {u"urgency"_s, QVariant::fromValue(uchar(isTrouble ? 2 : 1))}};
     call << u"Castello"_s << m_id << QGuiApplication::desktopFileName() << title
-         << text.toHtmlEscaped() << QStringList {u"default"_s, tr("Show")} << hints << -1;
+         << text.toHtmlEscaped() << QStringList {u"default"_s, tr("Show Castello")} << hints << -1;
     connect(new QDBusPendingCallWatcher(bus.asyncCall(call), this),
         &QDBusPendingCallWatcher::finished,
         this,

@@ -73,7 +73,7 @@ void LifetimeNotice::tell(const QDateTime &end)
     QString text = isOver ? tr("%1 expired on %2.").arg(name, time)
                           : tr("%1 expires on %2.").arg(name, time);
     if (const double speed = m_workspace->live.world()->speed; speed > 1) {
-        text += u' ' + tr("Time goes %1 times faster in the lab.").arg(speed);
+        text += u' ' + tr("Time runs %1 times faster in the simulated lab.").arg(speed);
     }
     m_messages->post({kLifetimeMessage,
         Message::Kind::Warning,
@@ -82,7 +82,7 @@ void LifetimeNotice::tell(const QDateTime &end)
              tr("De&stroy…"),
              [this] { m_workspace->run.destroy(); },
              MessageAction::Then::Stay},
-            {u"prolongLife"_s, tr("Extend &lifetime"), [this] { prolong(); }}}});
+            {u"prolongLife"_s, tr("Extend cluster &lifetime"), [this] { prolong(); }}}});
 }
 
 void LifetimeNotice::prolong()
@@ -99,11 +99,12 @@ void LifetimeNotice::prolong()
         longer.length += castle.lifetime->length;
     } while (longer.length <= age + kWarning); // else it would be told again at once
     const auto changed = m_workspace->session.change(
-        {tr("Extend the lifetime"), {{u"metadata.lifetime"_s, longer.toString()}}});
+        {tr("Extend the cluster's lifetime"), {{u"metadata.lifetime"_s, longer.toString()}}});
     if (changed && !m_workspace->session.path().isEmpty()) {
         m_messages->post({u"lifetimeToSave"_s,
             Message::Kind::Information,
-            tr("The lifetime of %1 is now %2. Save the castle, so that the file says so too.")
+            tr("The lifetime of cluster %1 is now %2. Save the castle to write this change to the "
+               "file.")
                 .arg(castle.name, longer.toString()),
             {{u"saveLifetime"_s, tr("&Save"), [this] { Q_EMIT commandWanted(u"file.save"_s); }}}});
     }

@@ -289,7 +289,7 @@ void MainWindow::followPage()
     menuBar()->setVisible(!isOpen || m_settings.showsMenuBar()); // the top bar has the menus too
     placeMessages();
     const QString first
-        = isCastleOpen() ? tr("Go back to the castle first") : tr("Open a castle first");
+        = isCastleOpen() ? tr("Leave the welcome page first") : tr("Open a castle first");
     for (QAction *action : m_actions.actions()) {
         const bool isBarred = !isOpen && !isForNoCastle(action->objectName());
         setBarrier(action, isBarred ? first : QString());
@@ -392,11 +392,12 @@ void MainWindow::offerToResume()
         m_messages->post({u"unfinishedRun"_s,
             Message::Kind::Warning,
             *place == Place::Lab
-                ? tr("The last rehearsal of this castle did not finish. Resume shows what is left "
-                     "to do for the castle as it is now, asks, and does it.")
-                : tr("The last run of this castle at its providers did not finish. Resume shows "
-                     "what is left to do for the castle as it is now, asks, and does it."),
-            {{u"resumeNow"_s, tr("Re&sume…"), [this, place] {
+                ? tr("The last rehearsal of this castle did not finish. Resume shows the remaining "
+                     "steps for the current castle, and runs them after you confirm.")
+                : tr("The last run of this castle on its real providers did not finish. Resume "
+                     "shows the remaining steps for the current castle, and runs them after you "
+                     "confirm."),
+            {{u"resumeNow"_s, tr("Re&sume the run…"), [this, place] {
                   m_workspace.access.setPlace(*place, m_workspace.access.cloud());
                   followMessage(u"run.resume"_s);
               }}}});

@@ -117,7 +117,7 @@ TopBarMenus makeMenus(QMenuBar *bar,
             u"view.fit"_s,
             u"view.actualSize"_s,
             kSeparator});
-    fill(view->addMenu(Text::tr("Li&nes")), actions, DiagramCommands::flowIds());
+    fill(view->addMenu(Text::tr("Diagram li&nes")), actions, DiagramCommands::flowIds());
     fill(view->addMenu(Text::tr("&Theme")), actions, ThemeCommands::ids());
     fill(view,
         actions,

@@ -45,7 +45,7 @@ RunNotice::RunNotice(RunController *run, MessageArea *messages, QWidget *window)
     connect(run, &RunController::labReset, this, [this] {
         m_messages->post({kRunMessage,
             Message::Kind::Success,
-            tr("The lab is empty. Deploy begins a new rehearsal."),
+            tr("The simulated lab is now empty. Press Deploy to begin a new rehearsal."),
             {}});
     });
     connect(run, &RunController::activityChanged, this, [this, run] {
@@ -71,7 +71,7 @@ void RunNotice::tell(const RunReport &report)
     }
     if (m_run->hasUnfinishedRun() && m_run->isReportOfOpenCastle()) {
         const bool hasFailed = report.kind == RunReport::Kind::Failed;
-        const QString again = hasFailed ? tr("Re&try…") : tr("Re&sume…");
+        const QString again = hasFailed ? tr("Re&try the run…") : tr("Re&sume the run…");
         actions.prepend({u"resumeNow"_s, again, [this] { Q_EMIT commandWanted(u"run.resume"_s); }});
     }
     if (report.command) {
@@ -157,7 +157,7 @@ QList<MessageAction> RunNotice::remediesFor(const Error &error)
 
 MessageAction RunNotice::setupAction()
 {
-    return {u"showSetup"_s, tr("Open the checklist"), [this] {
+    return {u"showSetup"_s, tr("Open the set-up checklist"), [this] {
                 Q_EMIT commandWanted(u"castle.setup"_s);
             }};
 }

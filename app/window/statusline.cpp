@@ -150,10 +150,10 @@ void StatusLine::showElsewhere(const QList<OtherDeployment> &others)
     for (const OtherDeployment &other : others) {
         const auto &known = other.deployment;
         phrases << (known
-                ? tr("Deployed at %1: %2")
+                ? tr("Deployed on %1: %2")
                       .arg(other.provider,
                           monthlyCostText(known->dollarsPerMonth, known->hasUnknownPrices))
-                : tr("May be deployed at %1").arg(other.provider));
+                : tr("A cluster may run on %1").arg(other.provider));
         sentences << other.toText();
     }
     m_elsewhere->setText(phrases.join(u"  ·  "));

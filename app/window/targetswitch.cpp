@@ -21,7 +21,7 @@ enum TargetSegment { LabSegment, RealSegment, MenuSegment };
 } // namespace
 
 TargetSwitch::TargetSwitch(Workspace *workspace)
-    : Segments(tr("Target"))
+    : Segments(tr("Deploy target"))
     , m_workspace(workspace)
     , m_menu(new QMenu(this))
 {

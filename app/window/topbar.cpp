@@ -49,7 +49,7 @@ TopBar::TopBar(Workspace *workspace,
     , m_workbench(workbench)
     , m_castle(newButton(u"castleSwitcher"_s, QString(), u"quiet"_s))
     , m_target(new TargetSwitch(workspace))
-    , m_modes(new Segments(tr("Mode")))
+    , m_modes(new Segments(tr("Window mode")))
     , m_history(newFrame({},
           newRow({newIconButton(u"undoButton"_s, u"edit.undo"_s, u"undo"_s),
                      newIconButton(u"redoButton"_s, u"edit.redo"_s, u"redo"_s)},

@@ -129,7 +129,7 @@ void MainWindow::addWindowCommands()
         &MainWindow::showCommandPalette);
     add(u"view.resetLayout"_s,
         tr("Reset &layout"),
-        tr("Puts every panel back where it was at first"),
+        tr("Restores the default layout of the panels"),
         {},
         [this] { m_workbench->setPanelLayout({}); });
     QAction *bar = m_actions.add(u"view.menuBar"_s,
@@ -147,7 +147,7 @@ void MainWindow::addWindowCommands()
     bar->setChecked(m_settings.showsMenuBar());
     add(u"view.fullScreen"_s,
         tr("F&ull screen"),
-        tr("Fills the screen with the window, or gives it back"),
+        tr("Enters or leaves full screen mode"),
         Qt::Key_F11,
         [this] { setWindowState(windowState() ^ Qt::WindowFullScreen); });
     add(u"help.welcome"_s,
@@ -157,7 +157,7 @@ void MainWindow::addWindowCommands()
         &MainWindow::showWelcome);
     add(u"help.shortcuts"_s,
         tr("&Keyboard shortcuts…"),
-        tr("Lists every shortcut, to learn and to change"),
+        tr("Lists all shortcuts, and lets you change them"),
         Qt::CTRL | Qt::Key_Slash,
         [this] { showSettings(SettingsDialog::Page::Shortcuts); });
     add(u"help.log"_s,

@@ -37,7 +37,7 @@ Workbench::Workbench(Workspace *workspace, ActionRegistry *actions, QWidget *par
     , m_rows(new QSplitter(Qt::Vertical, this))
 {
     setObjectName(u"workbench"_s);
-    setAccessibleName(tr("Workbench"));
+    setAccessibleName(tr("Main work area"));
     addDesignPanels();
     addPages();
     addOperatePanels();

@@ -32,7 +32,7 @@ Error Deadline::explain(Error error) const
         error.code = ErrorCode::Timeout;
         const auto seconds = std::chrono::ceil<std::chrono::seconds>(m_duration).count();
         error.message = QCoreApplication::translate(
-            "castello::Deadline", "no answer within %n second(s)", nullptr, int(seconds));
+            "castello::Deadline", "no response within %n second(s)", nullptr, int(seconds));
     }
     return error;
 }

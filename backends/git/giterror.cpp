@@ -45,9 +45,8 @@ QString lastWords()
 std::unexpected<Error> copyFailure(const QString &folder)
 {
     return failure(ErrorCode::Unexpected,
-        Text::tr(
-            "the copy of the repository in %1 cannot be used; delete that folder, and see that "
-            "there is room on the disk")
+        Text::tr("the copy of the repository in %1 cannot be used; delete that folder, and check "
+                 "that the disk has free space")
             .arg(folder),
         lastWords());
 }
@@ -62,39 +61,39 @@ std::unexpected<Error> remoteFailure(int code, const GitRemote &remote, const Lo
     if (isRefused(code, words)) {
         return failure(ErrorCode::PermissionDenied,
             isSsh
-                ? Text::tr("%1 does not let us in; load a key that may into the ssh-agent "
-                           "(ssh-add), or register yours there")
+                ? Text::tr("%1 denied access; load an authorized key into the ssh-agent (ssh-add), "
+                           "or register your key on the Git server")
                       .arg(remote.url)
-                : Text::tr("%1 does not let us in; keep a token that may with “castello secret set "
-                           "NAME”, and name it in the castle as the repository's credentials")
+                : Text::tr(
+                      "%1 denied access; store an authorized token with “castello secret set "
+                      "NAME”, and set the repository's credentials to that name in the castle file")
                       .arg(remote.url),
             words);
     }
     if (code == GIT_ECERTIFICATE) {
         return failure(ErrorCode::PermissionDenied,
-            (isSsh ? Text::tr(
-                         "this computer does not know the server of %1; connect to it once with "
-                         "ssh, compare the fingerprint, and try again")
-                   : Text::tr("this computer does not trust the certificate of %1; if it is your "
-                              "server's own, add its authority to those of the system"))
+            (isSsh ? Text::tr("this computer does not know the SSH host key for %1; connect to the "
+                              "server once with ssh, verify the fingerprint, and try again")
+                   : Text::tr("this computer does not trust the certificate of %1; if your server "
+                              "uses its own CA, add that CA to the system's trust store"))
                 .arg(remote.url),
             words);
     }
     if (isMoved(code, words)) {
         return failure(ErrorCode::Conflict,
-            Text::tr("somebody changed %1 meanwhile; try again").arg(remote.url),
+            Text::tr("somebody changed the repository %1 meanwhile; try again").arg(remote.url),
             words);
     }
     if (isMissing(code, words) || remote.isFolder()) {
         return failure(ErrorCode::NotFound,
-            Text::tr("there is no repository %1, or we may not see it; make an empty one there, or "
-                     "correct gitops in the castle")
+            Text::tr("the repository %1 does not exist, or Castello has no access to it; create it "
+                     "as an empty repository, or correct gitops in the castle file")
                 .arg(remote.url),
             words);
     }
     if (!login.refusal().isEmpty()) {
         return failure(ErrorCode::PermissionDenied,
-            Text::tr("%1 does not take the change; see what protects the branch %2 there")
+            Text::tr("%1 rejected the push; check the protection rules of the branch %2")
                 .arg(remote.url, remote.branch),
             words);
     }

@@ -24,7 +24,7 @@ namespace {
 std::unexpected<Error> folderFailure(const QString &folder)
 {
     return failure(ErrorCode::Unexpected,
-        Text::tr("the repository in %1 cannot be used; see what “git status” says there")
+        Text::tr("the repository in %1 cannot be used; run “git status” in that folder to see why")
             .arg(folder),
         lastWords());
 }
@@ -92,7 +92,7 @@ Result<RepositoryPtr> findRepository(const WorkTree &tree)
         return RepositoryPtr();
     }
     return failure(ErrorCode::Conflict,
-        Text::tr("the castle lies in the repository %1, which is no clone of %2; correct "
+        Text::tr("the castle file is in the repository %1, which is not a clone of %2; correct "
                  "gitops.infrastructure.remote, or move the castle's files")
             .arg(QDir::toNativeSeparators(root.path()), tree.remote.url));
 }
@@ -163,8 +163,8 @@ Result<Keeping> Keeping::open(
         || git_reference_type(head.get()) != GIT_REFERENCE_SYMBOLIC
         || git_reference_symbolic_target(head.get()) != branch) {
         return failure(ErrorCode::Conflict,
-            Text::tr("%1 is not on the branch “%2”, where the castle's files are to be kept; check "
-                     "that branch out, or correct gitops.infrastructure.branch")
+            Text::tr("%1 is not on the branch “%2”, where the castle's files are stored; check out "
+                     "that branch, or correct gitops.infrastructure.branch")
                 .arg(tree.folder, tree.remote.branch));
     }
     keeping.m_last = commitAt(opened, branch);
@@ -201,18 +201,18 @@ QString Keeping::obstacleTo(const QByteArray &path) const
     int isIgnored = 0;
     git_ignore_path_is_ignored(&isIgnored, m_repository.get(), path.constData());
     if (isIgnored != 0 && !isKept) {
-        return Text::tr("Git is told to ignore %1, without which nobody else can reach the castle; "
-                        "take it out of .gitignore, or gitops.infrastructure out of the castle")
+        return Text::tr(
+            "Git is configured to ignore %1, but nobody else can access the cluster without that "
+            "file; remove it from .gitignore, or remove gitops.infrastructure from the castle file")
             .arg(name);
     }
     const char *filter = nullptr;
     git_attr_get(&filter, m_repository.get(), 0, path.constData(), "filter");
     return git_attr_value(filter) != GIT_ATTR_VALUE_STRING
         ? QString()
-        : Text::tr(
-              "Git is told to change %1 on its way (.gitattributes, filter=%2), which Castello "
-              "cannot do; take gitops.infrastructure out of the castle, and commit its files "
-              "yourself")
+        : Text::tr("Git is configured to apply a filter to %1 (.gitattributes, filter=%2), which "
+                   "Castello does not support; remove gitops.infrastructure from the castle file, "
+                   "and commit the castle's files yourself")
               .arg(name, QString::fromUtf8(filter));
 }
 
@@ -259,7 +259,8 @@ Result<int> Keeping::unpushed(const std::stop_token &stop) const
             == 0;
     if (!isKnown || behind > 0) {
         return failure(ErrorCode::Conflict,
-            Text::tr("%1 has commits that %2 lacks; pull them there (git pull), and try again")
+            Text::tr("the repository %1 has commits that the clone in %2 lacks; run git pull in "
+                     "that folder, and try again")
                 .arg(m_tree.remote.url, m_tree.folder));
     }
     return int(ahead);
@@ -339,11 +340,12 @@ Result<void> requireEmpty(const WorkTree &tree, const std::stop_token &stop)
     if (!tip) {
         return std::unexpected(tip.error());
     }
-    return *tip ? Result<void>(failure(ErrorCode::Conflict,
-                      Text::tr("%1 has files already, and %2 is no clone of it; clone it, and move "
-                               "the castle's files into the clone")
-                          .arg(tree.remote.url, tree.folder)))
-                : Result<void>();
+    return *tip
+        ? Result<void>(failure(ErrorCode::Conflict,
+              Text::tr("the repository %1 already contains files, and the folder %2 is not a clone "
+                       "of it; clone the repository, and move the castle's files into the clone")
+                  .arg(tree.remote.url, tree.folder)))
+        : Result<void>();
 }
 
 Result<KeptFiles> compareNow(

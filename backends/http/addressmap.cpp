@@ -10,7 +10,7 @@ Async<SocketAddress> DirectAddressMap::resolve(SocketAddress address, std::stop_
 {
     if (address.host.isEmpty()) {
         co_return failure(ErrorCode::Unreachable,
-            QCoreApplication::translate("castello::Http", "it has no address yet"));
+            QCoreApplication::translate("castello::Http", "the server has no address yet"));
     }
     co_return address;
 }

@@ -35,7 +35,7 @@ Result<void> checkRequest(const HttpRequest &request)
     }
     if (isBad) {
         return failure(ErrorCode::InvalidInput,
-            Text::tr("A line break or control character stands in a request or its credentials; "
+            Text::tr("The request or its credentials contain a line break or control character; "
                      "enter them again without it."));
     }
     return {};
@@ -114,8 +114,7 @@ Result<SocketAddress> httpsEndpoint(const QUrl &url, quint16 defaultPort)
     const bool isPlain = url.userInfo().isEmpty() && !url.host().isEmpty();
     if (!url.isValid() || url.scheme() != QStringLiteral("https") || !isPlain) {
         return failure(ErrorCode::InvalidInput,
-            Text::tr("“%1” is no address that can be used; write it as https://HOST or "
-                     "https://HOST:PORT.")
+            Text::tr("“%1” is not a valid address; use the form https://HOST or https://HOST:PORT.")
                 .arg(url.toDisplayString(QUrl::RemoveUserInfo)));
     }
     return SocketAddress {url.host(), quint16(url.port(defaultPort))};

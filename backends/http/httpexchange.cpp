@@ -264,13 +264,14 @@ Result<HttpResponse> HttpExchange::result() const
     if (!m_isOver) {
         return failure(ErrorCode::Unreachable,
             Text::tr("%1 could not be reached within %n second(s); check the address and that the "
-                     "server runs.",
+                     "server is running.",
                 nullptr,
                 wholeSeconds(m_deadline))
                 .arg(m_server.host));
     }
     return failure(ErrorCode::Unreachable,
-        Text::tr("%1, port %2, could not be reached; check the address and that the server runs.")
+        Text::tr(
+            "%1, port %2, could not be reached; check the address and that the server is running.")
             .arg(m_server.host)
             .arg(m_server.port),
         errorTextOf(m_socket));
@@ -282,22 +283,23 @@ Error HttpExchange::lostAnswer() const
     const bool isTimeout = !m_isOver;
     if (!m_request.isRead()) {
         return {ErrorCode::UnknownOutcome,
-            Text::tr("%1 took the request, but its answer was lost; whether it was done has to be "
-                     "looked up.")
+            Text::tr("The request was sent to %1, but the response was lost, so it is not known "
+                     "whether the request was carried out.")
                 .arg(m_server.host),
-            isTimeout ? Text::tr("no answer within %n second(s)", nullptr, wholeSeconds(m_deadline))
-                      : errorTextOf(m_socket),
+            isTimeout
+                ? Text::tr("no response within %n second(s)", nullptr, wholeSeconds(m_deadline))
+                : errorTextOf(m_socket),
             {}};
     }
     if (isTimeout) {
         return {ErrorCode::Timeout,
-            Text::tr("%1 did not answer within %n second(s).", nullptr, wholeSeconds(m_deadline))
+            Text::tr("%1 did not respond within %n second(s).", nullptr, wholeSeconds(m_deadline))
                 .arg(m_server.host),
             {},
             {}};
     }
     return {ErrorCode::Unreachable,
-        Text::tr("%1 broke the connection off before it had answered.").arg(m_server.host),
+        Text::tr("%1 closed the connection before it responded.").arg(m_server.host),
         errorTextOf(m_socket),
         {}};
 }
@@ -306,8 +308,8 @@ Error HttpExchange::lostAnswer() const
 Error HttpExchange::lostOnTheWay() const
 {
     return {ErrorCode::Unreachable,
-        Text::tr("%1 did not take the whole of %2; it may lack room, or we the right to put a file "
-                 "there.")
+        Text::tr("%1 did not accept the complete upload of %2; the server may be out of space, or "
+                 "Castello may lack permission to upload files.")
             .arg(m_server.host, m_upload.fileName()),
         errorTextOf(m_socket),
         {}};

@@ -126,30 +126,29 @@ Async<ServerLook> lookAtServer(SocketAddress endpoint,
     }
     if (stop.stop_requested()) {
         co_return failure(
-            ErrorCode::Cancelled, Text::tr("The look at %1 was cancelled.").arg(endpoint.host));
+            ErrorCode::Cancelled, Text::tr("The check of %1 was cancelled.").arg(endpoint.host));
     }
     if (!handshake.socket().peerCertificate().isNull()) {
         co_return lookOf(handshake.socket(), handshake.errors(), trust, name);
     }
     if (!handshake.hasEnded()) {
         co_return failure(ErrorCode::Timeout,
-            Text::tr("%1, port %2, did not answer in time; check the address, and that no firewall "
-                     "stands between.")
+            Text::tr("%1, port %2, did not respond in time; check the address, and that no "
+                     "firewall blocks the connection.")
                 .arg(endpoint.host)
                 .arg(endpoint.port));
     }
     const bool isConnected = handshake.socket().error() == QAbstractSocket::SslHandshakeFailedError
         || handshake.socket().error() == QAbstractSocket::RemoteHostClosedError;
     co_return failure(ErrorCode::Unreachable,
-        isConnected
-            ? Text::tr("%1, port %2, does not speak HTTPS; the usual port is %3.")
-                  .arg(endpoint.host)
-                  .arg(endpoint.port)
-                  .arg(usualPort)
-            : Text::tr(
-                  "%1, port %2, could not be reached; check the address and that the server runs.")
-                  .arg(endpoint.host)
-                  .arg(endpoint.port),
+        isConnected ? Text::tr("%1, port %2, does not serve HTTPS; the usual port is %3.")
+                          .arg(endpoint.host)
+                          .arg(endpoint.port)
+                          .arg(usualPort)
+                    : Text::tr("%1, port %2, could not be reached; check the address and that the "
+                               "server is running.")
+                          .arg(endpoint.host)
+                          .arg(endpoint.port),
         handshake.socket().errorString());
 }
 

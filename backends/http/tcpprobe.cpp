@@ -45,7 +45,7 @@ Async<TcpPresence> probeTcp(SocketAddress address,
     log.finish(QDebug::toString(socket.state()).section(u':', -1));
     if (stop.stop_requested()) {
         co_return failure(ErrorCode::Cancelled,
-            QCoreApplication::translate("castello::Tls", "The look at %1 was cancelled.")
+            QCoreApplication::translate("castello::Tls", "The check of %1 was cancelled.")
                 .arg(address.host));
     }
     if (socket.state() == QAbstractSocket::ConnectedState) {

@@ -70,7 +70,7 @@ Result<QList<QSslCertificate>> loadCertificates(const QByteArray &pem)
     if (certificates.isEmpty()) {
         return failure(ErrorCode::InvalidInput,
             QCoreApplication::translate(
-                "castello::Tls", "The certificate cannot be read; give it as PEM."));
+                "castello::Tls", "The certificate cannot be read; provide it in PEM format."));
     }
     return certificates;
 }

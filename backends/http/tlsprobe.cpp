@@ -54,7 +54,7 @@ Async<TlsFinding> probeTls(SocketAddress dialled,
     socket.disconnect(&over); // closing it may signal once more, when what is captured is gone
     if (stop.stop_requested()) {
         co_return failure(
-            ErrorCode::Cancelled, Text::tr("The look at %1 was cancelled.").arg(server));
+            ErrorCode::Cancelled, Text::tr("The check of %1 was cancelled.").arg(server));
     }
     TlsFinding finding;
     finding.certificate = socket.peerCertificate();
@@ -67,11 +67,11 @@ Async<TlsFinding> probeTls(SocketAddress dialled,
         const bool isConnected = !finding.certificate.isNull();
         finding.trouble = Error {isConnected ? ErrorCode::PermissionDenied : ErrorCode::Unreachable,
             isConnected
-                ? Text::tr("%1 refused the connection after it had shown its certificate; the "
-                           "client certificate "
-                           "is probably not one of this cluster.")
+                ? Text::tr("%1 refused the connection after presenting its certificate; the client "
+                           "certificate probably does not belong to this cluster.")
                       .arg(server)
-                : Text::tr("%1 could not be reached; check the address and that the server runs.")
+                : Text::tr(
+                      "%1 could not be reached; check the address and that the server is running.")
                       .arg(server),
             socket.error() == QAbstractSocket::UnknownSocketError ? QString()
                                                                   : socket.errorString(),

@@ -45,30 +45,28 @@ QString remedyFor(const TlsTrust &trust, const QList<QSslError> &errors)
 {
     if (isOldName(trust, errors)) {
         return Text::tr(
-            "%1 belongs to this cluster, but its certificate (fingerprint %2) was made "
-            "out for another name or address. The cluster renews it soon after taking a "
-            "new config; if it stays, check that the address is the right one.");
+            "%1 belongs to this cluster, but its certificate (fingerprint %2) was issued for "
+            "another name or address. The cluster renews the certificate shortly after a config "
+            "change; if the error persists, check that the address is correct.");
     }
     if (isOnlyTheName(errors)) {
-        return Text::tr("The certificate of %1 is trusted, but made out for another name; use a "
-                        "name that it carries, "
-                        "or set its fingerprint to %2.");
+        return Text::tr("The certificate of %1 is trusted, but was issued for another name; use a "
+                        "name that is in the certificate, or set the fingerprint to %2.");
     }
     if (std::holds_alternative<PinnedCertificate>(trust.anchor)) {
-        return Text::tr("%1 shows another certificate than the pinned one. If it was renewed and "
-                        "you trust it, set the "
-                        "fingerprint to %2.");
+        return Text::tr("%1 presents a certificate that differs from the pinned one. If it was "
+                        "renewed and you trust it, set the fingerprint to %2.");
     }
     if (std::holds_alternative<PinnedAuthority>(trust.anchor)) {
-        return Text::tr("%1 shows a certificate that the pinned authority did not sign, or that is "
-                        "not valid now (fingerprint %2); check that the address belongs to this "
-                        "server. If its authority was made anew and you trust it, pin that one.");
+        return Text::tr(
+            "%1 presents a certificate that the pinned CA did not sign, or that is not currently "
+            "valid (fingerprint %2); check that the address belongs to this server. If the "
+            "server's CA was recreated and you trust it, pin the new CA.");
     }
     if (std::holds_alternative<GivenAuthorities>(trust.anchor)) {
         return Text::tr(
-            "%1 shows a certificate that the cluster's own authority did not sign (fingerprint "
-            "%2); check "
-            "that the address belongs to this cluster and that the secrets bundle is its own.");
+            "%1 presents a certificate that the cluster's CA did not sign (fingerprint %2); check "
+            "that the address and the secrets bundle both belong to this cluster.");
     }
     return Text::tr(
         "%1 shows a certificate that this computer does not trust. If it is your server, set its "
@@ -89,8 +87,7 @@ Result<QSslConfiguration> tlsConfiguration(const TlsTrust &trust)
     if (const auto *pinned = std::get_if<PinnedCertificate>(&trust.anchor)) {
         if (bareFingerprint(pinned->fingerprint).isEmpty()) {
             return failure(ErrorCode::InvalidInput,
-                Text::tr(
-                    "“%1” is no SHA-256 fingerprint; write it as 32 pairs of hex digits: AA:BB:…")
+                Text::tr("“%1” is not a SHA-256 fingerprint; use 32 pairs of hex digits: AA:BB:…")
                     .arg(pinned->fingerprint));
         }
         configuration.setPeerVerifyMode(QSslSocket::VerifyNone);

@@ -32,7 +32,7 @@ Async<QStringList> readVersions(std::shared_ptr<const HttpTransport> http, std::
     const QJsonDocument list = QJsonDocument::fromJson(response.body);
     if (!response.isSuccess() || !list.isArray()) {
         co_return failure(ErrorCode::Unexpected,
-            Text::tr("The image factory %1 does not say which versions it has; try again later.")
+            Text::tr("The Image Factory %1 did not list its versions; try again later.")
                 .arg(server),
             wordsOf(response));
     }
@@ -83,8 +83,8 @@ Async<void> sendSchematic(std::shared_ptr<const HttpTransport> http,
     }
     if (theirs != id) {
         co_return failure(ErrorCode::Conflict,
-            Text::tr("The image factory %1 makes another image of the schematic than was "
-                     "planned; use a factory without a login.")
+            Text::tr("The Image Factory %1 builds a different image from the schematic than "
+                     "planned; use a factory that requires no login.")
                 .arg(server),
             u"%1 ≠ %2"_s.arg(theirs, id));
     }
@@ -98,13 +98,13 @@ Async<void> askForImage(
     CASTELLO_CO_TRY(response, http->send(std::move(request), kBuildDeadline, std::move(stop)));
     if (response.status == 404) {
         co_return failure(ErrorCode::NotFound,
-            Text::tr("The image factory %1 knows no such image; check the Talos version.")
+            Text::tr("The Image Factory %1 has no such image; check the Talos version.")
                 .arg(server),
             wordsOf(response));
     }
     if (response.status >= 400) {
         co_return failure(ErrorCode::Unexpected,
-            Text::tr("The image factory %1 cannot make the image now; try again later.")
+            Text::tr("The Image Factory %1 cannot build the image now; try again later.")
                 .arg(server),
             wordsOf(response));
     }
@@ -125,7 +125,8 @@ Async<void> saveImage(std::shared_ptr<const HttpTransport> http,
             std::move(stop)));
     if (!response.isSuccess()) {
         co_return failure(response.status == 404 ? ErrorCode::NotFound : ErrorCode::Unexpected,
-            Text::tr("The image factory %1 does not hand out the image; try again later.")
+            Text::tr(
+                "The image could not be downloaded from the Image Factory %1; try again later.")
                 .arg(factory),
             wordsOf(response));
     }

@@ -116,7 +116,7 @@ Async<void> openChannels(KubernetesRoute route,
     }
     if (!isOpen) {
         co_return failure(ErrorCode::Unexpected,
-            ChannelSocket::tr("%1 did not answer with a WebSocket; is a proxy in between?")
+            ChannelSocket::tr("%1 did not open a WebSocket; check whether a proxy is blocking it.")
                 .arg(host));
     }
     co_return {};

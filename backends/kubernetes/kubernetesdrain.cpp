@@ -114,11 +114,11 @@ Async<DrainProgress> drainOnce(
 
 Error tooSlow(const QString &kubernetesNode, const DrainProgress &progress)
 {
-    const QString message
-        = Text::tr("%n pod(s) still run on %1; see what holds them, then try again.",
-            nullptr,
-            progress.remaining)
-              .arg(kubernetesNode);
+    const QString message = Text::tr(
+        "%n pod(s) still running on %1; check what prevents the eviction, then try again.",
+        nullptr,
+        progress.remaining)
+                                .arg(kubernetesNode);
     const QString detail = progress.blockedPod.isEmpty()
         ? progress.reason
         : progress.blockedPod + u": "_s + progress.reason;

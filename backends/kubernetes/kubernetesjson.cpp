@@ -49,20 +49,21 @@ QString messageOf(ErrorCode code, const QString &server)
     case ErrorCode::NotFound:
         return Text::tr("The Kubernetes API at %1 does not have this object.").arg(server);
     case ErrorCode::Conflict:
-        return Text::tr("The Kubernetes API at %1 cannot do this now; wait and try again.")
+        return Text::tr(
+            "The Kubernetes API at %1 cannot carry out the request now; wait and try again.")
             .arg(server);
     case ErrorCode::InvalidInput:
         return Text::tr("The Kubernetes API at %1 does not accept this request.").arg(server);
     case ErrorCode::Timeout:
     case ErrorCode::Unreachable:
-        return Text::tr("The Kubernetes API at %1 is not ready to answer; wait and try again.")
+        return Text::tr("The Kubernetes API at %1 is not ready to respond; wait and try again.")
             .arg(server);
     case ErrorCode::UnknownOutcome:
-        return Text::tr(
-            "The Kubernetes API at %1 did not say whether it was done; look before repeating it.")
+        return Text::tr("The Kubernetes API at %1 did not confirm the request; check whether it "
+                        "took effect before you repeat it.")
             .arg(server);
     default:
-        return Text::tr("The Kubernetes API at %1 failed; its own words follow.").arg(server);
+        return Text::tr("The Kubernetes API at %1 returned an error.").arg(server);
     }
 }
 
@@ -138,8 +139,8 @@ Result<QJsonObject> readKubernetesJson(const HttpResponse &response)
     const QJsonDocument document = QJsonDocument::fromJson(response.body);
     if (!document.isObject()) {
         return failure(ErrorCode::Unexpected,
-            Text::tr("The Kubernetes API gave an answer that is no JSON; check that the "
-                     "endpoint is a Kubernetes API."));
+            Text::tr("The response of the Kubernetes API is not JSON; check that the endpoint is a "
+                     "Kubernetes API."));
     }
     return document.object();
 }

@@ -93,7 +93,7 @@ Async<QByteArray> KubernetesObjects::targetOf(
     }
     if (resource.isEmpty()) {
         co_return failure(ErrorCode::NotFound,
-            Text::tr("The Kubernetes API at %1 knows no objects of the kind %2.")
+            Text::tr("The Kubernetes API at %1 does not recognise the kind %2.")
                 .arg(route.http->endpoint().host, object.kind));
     }
     QByteArray target = groupPath(object.apiVersion);

@@ -28,7 +28,8 @@ Result<int> exitCodeOf(const QByteArray &said, const ExecOrder &order)
     const QJsonObject status = QJsonDocument::fromJson(said).object();
     if (status.isEmpty()) {
         return failure(ErrorCode::Unreachable,
-            ChannelSocket::tr("The connection to %1 ended before its command did.")
+            ChannelSocket::tr(
+                "The connection to the pod %1 ended before the command in the pod finished.")
                 .arg(order.container.pod));
     }
     if (status[u"status"] == "Success"_L1) {
@@ -40,7 +41,8 @@ Result<int> exitCodeOf(const QByteArray &said, const ExecOrder &order)
         }
     }
     return failure(ErrorCode::InvalidInput,
-        ChannelSocket::tr("“%1” could not be run in %2; small images have no shell and no tools.")
+        ChannelSocket::tr(
+            "“%1” could not be run in %2; minimal images often have no shell or tools.")
             .arg(order.command.value(0), order.container.toString()),
         quoted(status[u"message"].toString()));
 }
@@ -132,7 +134,8 @@ Async<void> forwardConnection(KubernetesRoute route,
     CASTELLO_CO_CHECK(openChannels(route, target, "v4.channel.k8s.io", join, stop));
     if (!refusal.isEmpty()) {
         co_return failure(ErrorCode::Unreachable,
-            ChannelSocket::tr("Port %1 of %2 does not answer.").arg(QString::number(port), pod.pod),
+            ChannelSocket::tr("Port %1 of the pod %2 does not respond.")
+                .arg(QString::number(port), pod.pod),
             quoted(QString::fromUtf8(refusal)));
     }
     co_return {};

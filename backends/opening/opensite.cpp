@@ -92,10 +92,9 @@ Result<std::shared_ptr<Site>> openRealFiles(const SiteRequest &request)
     const SiteEnvironment &environment = request.environment;
     if (!castle.id) {
         return failure(ErrorCode::InvalidInput,
-            Text::tr("%1 has no id, so its machines could not be told from other castles'. "
-                     "“castello new "
-                     "FILE --from THIS” writes a copy with an id; "
-                     "or rehearse this one with --provider lab")
+            Text::tr("%1 has no castle ID (metadata.id), so its machines could not be "
+                     "distinguished from those of other castles. “castello new FILE --from THIS” "
+                     "writes a copy with an ID; or rehearse this castle with --provider lab")
                 .arg(castle.name));
     }
     return makeSite(castle).and_then([&](std::shared_ptr<Site> made) {

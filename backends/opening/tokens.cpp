@@ -21,7 +21,7 @@ Async<Secret> findGitToken(std::shared_ptr<Site> site,
 {
     if (repository.remote.contains(kExampleGitHost)) {
         co_return failure(ErrorCode::InvalidInput,
-            Text::tr("%1 is an example; write the address of your repository into the castle")
+            Text::tr("%1 is only an example; set the URL of your own repository in the castle file")
                 .arg(repository.remote));
     }
     const QString name = repository.credentials;

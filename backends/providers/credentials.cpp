@@ -21,14 +21,15 @@ Async<KeptLogin> readLogin(std::shared_ptr<KeyStore> keys, QString entry)
     CASTELLO_CO_TRY(kept, keys->read(entry));
     if (!kept) {
         co_return failure(ErrorCode::NotFound,
-            Text::tr("%1 has no entry “%2”; %3")
+            Text::tr("%1 has no credentials entry “%2”; %3")
                 .arg(keys->description(), entry, keys->remedy(entry)));
     }
     // By its value: a castle chooses the name, and stores know several spellings of one.
     if (kept->reveal().contains("AGE-SECRET-KEY-") || kept->reveal().contains("PRIVATE KEY-----")) {
         co_return failure(ErrorCode::InvalidInput,
-            Text::tr("“%1” holds an age identity, which is sent to no server; name the entry of a "
-                     "token. If you did not write this castle, do not trust it")
+            Text::tr("“%1” contains an age identity, which Castello never sends to a server; "
+                     "specify an entry that contains a token. If you did not write this castle "
+                     "file, do not trust it")
                 .arg(entry));
     }
     co_return KeptLogin::parse(*kept);
@@ -87,8 +88,9 @@ Async<FoundLogin> findReservedLogin(std::shared_ptr<KeyStore> keys, QString entr
     CASTELLO_CO_TRY(login, readLogin(keys, entry));
     if (!login.servers.isEmpty() && !login.servers.contains(*server)) {
         co_return failure(ErrorCode::Conflict,
-            Text::tr("“%1” in %2 is kept for %3, so it was not sent to %4, which the castle names. "
-                     "If that is your server, too, run: castello secret allow %5 https://%4")
+            Text::tr("the entry “%1” in %2 may be sent only to %3, so it was not sent to %4, the "
+                     "server in the castle file. If that server is also yours, run: castello "
+                     "secret allow %5 https://%4")
                 .arg(entry,
                     keys->description(),
                     login.servers.join(u", "_s),
@@ -119,7 +121,9 @@ Result<void> mayBeUsed(
         return {};
     }
     return failure(ErrorCode::PermissionDenied,
-        Text::tr("“%1” was never used; make a plan first, then it is kept for %2").arg(entry, url));
+        Text::tr("the key store entry “%1” has not been used with any server yet; run a plan "
+                 "first, which allows it to be sent to %2")
+            .arg(entry, url));
 }
 
 } // namespace castello

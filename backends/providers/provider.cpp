@@ -19,8 +19,8 @@ Async<QList<ObservedVm>> Provider::findHidden(QList<Step>, std::stop_token) cons
 Async<void> Provider::adopt(Machine, ObservedVm vm, OwnershipClaim, std::stop_token) const
 {
     co_return failure(ErrorCode::InvalidInput,
-        QCoreApplication::translate(
-            "castello::Adoption", "VMs at %1 cannot be adopted; deploy the machine anew")
+        QCoreApplication::translate("castello::Adoption",
+            "VMs on provider %1 cannot be adopted; deploy to create a new VM for the machine")
             .arg(vm.host.provider));
 }
 
@@ -32,7 +32,7 @@ Async<QList<EndedTask>> Provider::endedTasks(QList<HostRef>, QDateTime, std::sto
 QString Provider::adviceOnUnseenVm() const
 {
     return QCoreApplication::translate(
-        "castello::Adoption", "see that the castle's credentials may read it");
+        "castello::Adoption", "check that the castle's credentials have permission to read the VM");
 }
 
 Async<QList<Diagnostic>> Provider::preflightMigrations(QList<Machine>, std::stop_token) const

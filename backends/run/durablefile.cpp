@@ -90,9 +90,8 @@ std::unexpected<Error> DurableFile::cannotWrite(const QString &reason) const
 {
     return failure(ErrorCode::Unexpected,
         QCoreApplication::translate("castello::Journal",
-            "the journal in %1 cannot be written, so nothing more is started; make room there, or "
-            "make the folder "
-            "writable, and run again")
+            "the journal in %1 cannot be written, so no further steps are started; free up disk "
+            "space or make the folder writable, and run again")
             .arg(QDir::toNativeSeparators(QFileInfo(m_file.fileName()).path())),
         reason);
 }

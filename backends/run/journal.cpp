@@ -31,15 +31,14 @@ Result<std::unique_ptr<Journal>> Journal::open(const QString &folder, const Cloc
     std::unique_ptr<Journal> journal(new Journal(folder, clock));
     if (!QDir().mkpath(folder)) {
         return failure(ErrorCode::PermissionDenied,
-            Text::tr("the folder %1 cannot be made; make its parent writable")
+            Text::tr("the folder %1 cannot be created; make its parent folder writable")
                 .arg(QDir::toNativeSeparators(folder)));
     }
     if (!journal->m_lock.tryLock(0)) {
         if (journal->m_lock.error() != QLockFile::LockFailedError) {
             return failure(ErrorCode::PermissionDenied,
-                Text::tr(
-                    "nothing can be written in %1; make room there, or make the folder writable, "
-                    "and run again")
+                Text::tr("cannot write to %1; free up disk space or make the folder writable, and "
+                         "run again")
                     .arg(QDir::toNativeSeparators(folder)));
         }
         const QDateTime begun = QFileInfo(journal->m_lock.fileName()).lastModified();

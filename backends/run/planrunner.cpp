@@ -160,13 +160,14 @@ Error tooLate(const Patience &patience, const QString &condition, const Error &e
 {
     const int limit = int(ceil<minutes>(patience.spent()).count());
     QString message = QCoreApplication::translate("castello::PlanRunner",
-        "timed out after %n minute(s); check the machine, then run again to resume",
+        "timed out after %n minute(s). Check the cluster's health, then run again to resume",
         nullptr,
         limit);
     QStringList state
         = QStringList {condition.isEmpty() ? error.message : condition} + patience.lines();
     if (const QStringList parts = patience.cameUp(); !parts.isEmpty()) {
-        state.append(QCoreApplication::translate("castello::PlanRunner", "came up meanwhile: %1")
+        state.append(QCoreApplication::translate(
+            "castello::PlanRunner", "components that started during the wait: %1")
                 .arg(parts.join(u", ")));
     }
     return {ErrorCode::Timeout, std::move(message), state.join(u'\n'), error.context};

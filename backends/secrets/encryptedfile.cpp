@@ -35,8 +35,8 @@ std::unexpected<Error> notWritable(const QString &path, const Error &error)
     }
     return writeFailure(error,
         ErrorCode::Unexpected,
-        Text::tr(
-            "the file %1 could not be written whole and was left as it was; make room on the disk")
+        Text::tr("the file %1 could not be written completely and was left unchanged; free up disk "
+                 "space")
             .arg(path));
 }
 
@@ -63,7 +63,7 @@ Result<void> writeEncryptedFile(const QString &path, const QByteArray &content)
     const QString folder = QFileInfo(path).absolutePath();
     if (!QDir().mkpath(folder)) {
         return failure(ErrorCode::PermissionDenied,
-            Text::tr("the folder %1 cannot be made; check the permissions of the one above")
+            Text::tr("the folder %1 cannot be created; check the permissions of its parent folder")
                 .arg(folder));
     }
     if (const auto written = replaceFile(path, content, Readers::Owner); !written) {

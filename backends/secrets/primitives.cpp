@@ -133,8 +133,9 @@ Result<Secret> x25519(QByteArrayView scalar, QByteArrayView point)
     if (EVP_PKEY_derive(context.get(), bytes(shared), &size) != 1) {
         ERR_clear_error();
         return failure(ErrorCode::InvalidInput,
-            QCoreApplication::translate(
-                "castello::Crypto", "the other side's key is of low order; make a new one"));
+            QCoreApplication::translate("castello::Crypto",
+                "a public key used for age encryption is invalid (a low-order point); create a new "
+                "key"));
     }
     return Secret(std::move(shared));
 }
@@ -176,7 +177,7 @@ Result<Secret> unseal(const Aead &aead, QByteArrayView sealed)
         ERR_clear_error();
         return failure(ErrorCode::InvalidInput,
             QCoreApplication::translate(
-                "castello::Crypto", "the data was changed or belongs to another key"));
+                "castello::Crypto", "the data was changed or was encrypted with another key"));
     };
     if (sealed.size() < kTagBytes) {
         return refused();

@@ -71,8 +71,8 @@ Result<void> hardenProcess(Inspection inspection)
     if (!forbidDumps(inspection)) {
         return failure(ErrorCode::Unexpected,
             QCoreApplication::translate("castello::ProcessSecurity",
-                "crash dumps could not be switched off, so secrets might end in one; run Castello "
-                "outside of the sandbox that forbids it"),
+                "crash dumps could not be disabled, so secrets could be written to one; run "
+                "Castello outside the sandbox that prevents disabling them"),
             qt_error_string(errno));
     }
     return {};

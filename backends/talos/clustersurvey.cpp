@@ -70,7 +70,7 @@ Result<SurveyContext> readContext(const Secret &talosconfig)
     };
     if (context == nullptr || pem(u"ca").isEmpty() || pem(u"key").isEmpty()) {
         return failure(ErrorCode::InvalidInput,
-            Text::tr("this is no talosconfig whose current context has ca, crt and key"));
+            Text::tr("the file is not a talosconfig, or its current context lacks ca, crt or key"));
     }
     SurveyContext read {{pem(u"ca"), {pem(u"crt"), Secret(pem(u"key"))}}, {}};
     QStringList named = textsAt(*context, u"endpoints") + textsAt(*context, u"nodes");
@@ -152,8 +152,8 @@ Async<SurveyAnswer> askAt(SurveyContext context, SocketAddress address, std::sto
     const auto config = co_await inspectConfig(connection, stop);
     if (!config && config.error().code == ErrorCode::PermissionDenied) {
         co_return failure(ErrorCode::PermissionDenied,
-            Text::tr("only the role os:admin may read a machine's config; take a talosconfig that "
-                     "has it"));
+            Text::tr("only the role os:admin may read a machine's config; use a talosconfig that "
+                     "has this role"));
     }
     if (!config) {
         co_return std::unexpected(config.error());
@@ -179,7 +179,8 @@ Async<SurveyAnswer> askAt(SurveyContext context, SocketAddress address, std::sto
 
 Async<SurveyAnswer> askTarget(SurveyContext context, SurveyTarget target, std::stop_token stop)
 {
-    Result<SurveyAnswer> answer = failure(ErrorCode::Unreachable, Text::tr("it has no address"));
+    Result<SurveyAnswer> answer
+        = failure(ErrorCode::Unreachable, Text::tr("the machine has no address"));
     for (const SocketAddress &address : std::as_const(target.addresses)) {
         answer = co_await askAt(context, address, stop);
         // Among its addresses may be one that the control planes share.
@@ -222,7 +223,7 @@ Async<ClusterSurvey> surveyCluster(Secret talosconfig,
                 survey.notes.append({ImportNote::Kind::LeftOut,
                     {targets.at(i).name},
                     {},
-                    Text::tr("does not answer, and what it would tell is missing: %1")
+                    Text::tr("does not respond, so its settings were not imported: %1")
                         .arg(answer.error().message)});
             } else if (!std::ranges::contains(
                            survey.machines, answer->machine.hostname, &LivingMachine::hostname)) {
@@ -240,7 +241,7 @@ Async<ClusterSurvey> surveyCluster(Secret talosconfig,
     }
     if (firstError && (survey.machines.isEmpty() || stop.stop_requested())) {
         co_return stop.stop_requested()
-            ? failure(ErrorCode::Cancelled, Text::tr("The import was stopped"))
+            ? failure(ErrorCode::Cancelled, Text::tr("The import of the cluster was stopped"))
             : std::unexpected(*firstError);
     }
     if (members.isEmpty()) {

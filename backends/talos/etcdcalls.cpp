@@ -36,7 +36,7 @@ Async<void> fetchEtcdSnapshot(
         stop));
     if (!check.isWhole()) {
         co_return failure(ErrorCode::Unexpected,
-            Text::tr("%1 sent an etcd snapshot that is not whole; try again.")
+            Text::tr("%1 sent an incomplete etcd snapshot; try again.")
                 .arg(connection->endpoint.host),
             QStringLiteral("%1 bytes").arg(check.size()));
     }

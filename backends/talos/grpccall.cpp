@@ -174,7 +174,8 @@ GrpcTask<void> runGrpcCall(TalosConnectionPointer connection, GrpcCall call, std
 Error garbledAnswer(const TalosConnection &connection, Effect effect)
 {
     return {effect == Effect::Changes ? ErrorCode::UnknownOutcome : ErrorCode::Unexpected,
-        Text::tr("%1 gave an answer that Castello cannot read; check that Talos runs there.")
+        Text::tr("%1 sent a response that Castello cannot read; check that Talos is running at "
+                 "that address.")
             .arg(connection.endpoint.host),
         {},
         {}};

@@ -17,13 +17,13 @@ Error brokenOff(const QString &server, Effect effect)
 {
     if (effect == Effect::Reads) {
         return {ErrorCode::Unreachable,
-            Text::tr("%1 does not answer now; try again.").arg(server),
+            Text::tr("%1 is not responding; try again.").arg(server),
             {},
             {}};
     }
     return {ErrorCode::UnknownOutcome,
-        Text::tr("%1 broke off before it said whether it was done; look at the machine before "
-                 "repeating it.")
+        Text::tr("%1 closed the connection before it confirmed the request; check the machine "
+                 "before you repeat the request.")
             .arg(server),
         {},
         {}};
@@ -35,31 +35,38 @@ Error errorOf(GrpcStatus status, const QString &server, Effect effect)
     case GrpcStatus::InvalidArgument:
     case GrpcStatus::OutOfRange:
         return {ErrorCode::InvalidInput,
-            Text::tr("%1 does not accept this; correct what it names.").arg(server),
+            Text::tr("%1 rejected the request as invalid; correct the reported problem.")
+                .arg(server),
             {},
             {}};
     case GrpcStatus::NotFound:
-        return {ErrorCode::NotFound, Text::tr("%1 does not have this.").arg(server), {}, {}};
+        return {ErrorCode::NotFound,
+            Text::tr("%1 does not have the requested resource.").arg(server),
+            {},
+            {}};
     case GrpcStatus::AlreadyExists:
-        return {ErrorCode::Conflict, Text::tr("On %1 this was done before.").arg(server), {}, {}};
+        return {ErrorCode::Conflict,
+            Text::tr("This operation was already performed on %1.").arg(server),
+            {},
+            {}};
     case GrpcStatus::FailedPrecondition:
     case GrpcStatus::Aborted:
         return {ErrorCode::Conflict,
-            Text::tr("%1 cannot do this in its present state; wait and try again.").arg(server),
+            Text::tr("%1 cannot carry out the request in its present state; wait and try again.")
+                .arg(server),
             {},
             {}};
     case GrpcStatus::PermissionDenied:
     case GrpcStatus::Unauthenticated:
         return {ErrorCode::PermissionDenied,
-            Text::tr("%1 does not allow this; the client certificate needs the role os:admin, and "
-                     "in maintenance mode "
-                     "only reading and applying a config are allowed.")
+            Text::tr("%1 denied the request; the client certificate needs the role os:admin, and "
+                     "maintenance mode allows only read requests and applying a config.")
                 .arg(server),
             {},
             {}};
     case GrpcStatus::Unavailable: // it answered: nothing was done
         return {ErrorCode::Unreachable,
-            Text::tr("%1 is not ready to answer; try again.").arg(server),
+            Text::tr("%1 is not ready to respond; try again.").arg(server),
             {},
             {}};
     case GrpcStatus::DeadlineExceeded:
@@ -72,14 +79,11 @@ Error errorOf(GrpcStatus status, const QString &server, Effect effect)
         return brokenOff(server, effect);
     case GrpcStatus::Unimplemented:
         return {ErrorCode::Unexpected,
-            Text::tr("The Talos version on %1 does not know this call.").arg(server),
+            Text::tr("The Talos version on %1 does not support this API call.").arg(server),
             {},
             {}};
     default:
-        return {ErrorCode::Unexpected,
-            Text::tr("%1 failed; its own words follow.").arg(server),
-            {},
-            {}};
+        return {ErrorCode::Unexpected, Text::tr("%1 returned an error.").arg(server), {}, {}};
     }
 }
 

@@ -30,7 +30,7 @@ template <class Reply>
 auto onlyItem(const Reply &reply) -> Result<std::decay_t<decltype(reply.messages(0))>>
 {
     if (reply.messages().empty()) {
-        return failure(ErrorCode::Unexpected, Text::tr("Talos gave an empty answer; try again."));
+        return failure(ErrorCode::Unexpected, Text::tr("Talos sent an empty response; try again."));
     }
     return reply.messages(0);
 }

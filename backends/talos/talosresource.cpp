@@ -18,8 +18,7 @@ namespace {
 std::unexpected<Error> unreadable(const TalosResource &resource, QStringView key)
 {
     return failure(ErrorCode::Unexpected,
-        Text::tr("Talos says something about “%1” that Castello cannot read; its version may be "
-                 "too new.")
+        Text::tr("Castello cannot read the Talos resource “%1”; the Talos version may be too new.")
             .arg(resource.id),
         key.toString());
 }

@@ -33,7 +33,7 @@ QString expectedText(milliseconds duration, double factor)
         return durationText(duration);
     }
     const milliseconds here(qint64(double(duration.count()) / factor));
-    return Text::tr("%1 here, %2 on real hardware")
+    return Text::tr("%1 in the lab, %2 on real hardware")
         .arg(durationText(std::max(here, milliseconds(1s))), durationText(duration));
 }
 

@@ -40,7 +40,7 @@ Result<Mebibytes> Mebibytes::parse(QStringView text)
     }
     return failure(ErrorCode::InvalidInput,
         QCoreApplication::translate("castello::Mebibytes",
-            "“%1” is not an amount; write a whole number with MiB, GiB or TiB, for example 8GiB")
+            "“%1” is not a valid size; use a whole number with MiB, GiB or TiB, for example 8GiB")
             .arg(text));
 }
 

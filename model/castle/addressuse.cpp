@@ -17,7 +17,7 @@ void addUses(const QString &key, const Network &network, QList<AddressUse> &uses
         uses.append({key,
             singleAddress(network.cidr.network()),
             path + QStringList {u"cidr"_s},
-            Text::tr("the network's own address")});
+            Text::tr("the network address")});
         uses.append({key,
             singleAddress(network.cidr.lastAddress()),
             path + QStringList {u"cidr"_s},
@@ -64,7 +64,7 @@ QList<AddressUse> addressUses(const Castle &castle)
         uses.append({networkOf(castle, *vip),
             singleAddress(*vip),
             {u"cluster"_s, u"endpoint"_s, u"vip"_s},
-            Text::tr("the virtual address")});
+            Text::tr("the virtual IP (VIP)")});
     }
     const auto address = IpAddress::parse(castle.cluster.endpoint.loadBalancer);
     const bool isRouter = address
@@ -80,7 +80,7 @@ QList<AddressUse> addressUses(const Castle &castle)
             uses.append({key,
                 range,
                 {u"groups"_s, group.key, u"addresses"_s, key},
-                Text::tr("the range of “%1”").arg(group.key)});
+                Text::tr("the address range of “%1”").arg(group.key)});
         }
     }
     if (castle.components.metallb) {

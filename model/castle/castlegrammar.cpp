@@ -163,8 +163,8 @@ static bool readOverrides(const Cursor &cursor, Group &group)
             = entry.key.startsWith(prefix) ? entry.key.sliced(prefix.size()) : QString();
         if (!ordinalForm.match(ordinal).hasMatch()) {
             machine.reportKey(QStringLiteral("unknown-key"),
-                Text::tr("“%1” is no machine of this group; its machines are %2-1, %2-2 and so "
-                         "on")
+                Text::tr(
+                    "“%1” is not a machine of this group; its machines are %2-1, %2-2 and so on")
                     .arg(entry.key, group.key));
             isGood = false;
             continue;

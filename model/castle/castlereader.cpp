@@ -26,7 +26,7 @@ bool checkForm(const Cursor &cursor)
         at.report(QStringLiteral("api-version"),
             isNewer ? Text::tr("This castle was written for a newer Castello (%1); update Castello")
                           .arg(version->text())
-                    : Text::tr("“%1” is not a version of castle documents; write castello/v1")
+                    : Text::tr("“%1” is not a valid apiVersion for a castle file; use castello/v1")
                           .arg(version->text()));
         return false;
     }

@@ -14,7 +14,7 @@ namespace {
 
 QString knownWords(const QStringList &known)
 {
-    return Text::tr("Known here: %1.").arg(known.join(QStringLiteral(", ")));
+    return Text::tr("Allowed here: %1.").arg(known.join(QStringLiteral(", ")));
 }
 
 } // namespace
@@ -86,7 +86,7 @@ std::optional<QString> Cursor::expectText() const
         return m_value.text();
     }
     if (!m_value.isScalar() || m_value.isNull()) {
-        reportType(Text::tr("a text"));
+        reportType(Text::tr("a string"));
         return std::nullopt;
     }
     static const QRegularExpression prefixed(
@@ -95,21 +95,22 @@ std::optional<QString> Cursor::expectText() const
         const QString version = u'v' + m_value.text();
         report(QStringLiteral("wrong-type"),
             Text::tr("“%1” must start with v, as in %2").arg(m_path, version),
-            DocumentChange {Text::tr("Write %1").arg(version), {{m_path, version}}});
+            DocumentChange {Text::tr("Set the value to %1").arg(version), {{m_path, version}}});
         return std::nullopt;
     }
     const QString quoted = u'"' + m_value.text() + u'"';
     report(QStringLiteral("wrong-type"),
-        Text::tr("“%1” must be a text; YAML takes %2 for something else, so put it in quotes")
+        Text::tr(
+            "“%1” must be a string, but YAML reads %2 as another type; put the value in quotes")
             .arg(m_path, m_value.text()),
-        DocumentChange {Text::tr("Write %1").arg(quoted), {{m_path, quoted}}});
+        DocumentChange {Text::tr("Set the value to %1").arg(quoted), {{m_path, quoted}}});
     return std::nullopt;
 }
 
 std::optional<QString> Cursor::expectScalar() const
 {
     if (!m_value.isScalar() || m_value.isNull()) {
-        reportType(Text::tr("one value"));
+        reportType(Text::tr("a single value"));
         return std::nullopt;
     }
     return m_value.text();
@@ -176,10 +177,11 @@ void reportUnknownName(const Cursor &cursor, const QString &text, const QStringL
     const QString nearest = nearestKey(text, known);
     std::optional<DocumentChange> fix;
     if (!nearest.isEmpty()) {
-        fix = DocumentChange {Text::tr("Write %1").arg(nearest), {{cursor.path(), nearest}}};
+        fix = DocumentChange {
+            Text::tr("Set the value to %1").arg(nearest), {{cursor.path(), nearest}}};
     }
     cursor.report(QStringLiteral("bad-value"),
-        Text::tr("“%1” is not known for “%2”; write one of: %3")
+        Text::tr("“%1” is not a valid value for “%2”; use one of: %3")
             .arg(text, cursor.path(), known.join(QStringLiteral(", "))),
         fix);
 }
@@ -188,7 +190,8 @@ void reportUnparsable(const Cursor &cursor, const Error &error, const QString &c
 {
     std::optional<DocumentChange> fix;
     if (!correction.isEmpty()) {
-        fix = DocumentChange {Text::tr("Write %1").arg(correction), {{cursor.path(), correction}}};
+        fix = DocumentChange {
+            Text::tr("Set the value to %1").arg(correction), {{cursor.path(), correction}}};
     }
     cursor.report(QStringLiteral("bad-value"), error.message, fix);
 }

@@ -157,7 +157,7 @@ QList<ForeignAddress> foreignAddresses(const Castle &castle)
     }
     owners.add(hostIn(castle.cluster.diskEncryption),
         {u"cluster"_s, u"diskEncryption"_s},
-        Text::tr("the server with the keys of the disks"));
+        Text::tr("the disk encryption key server"));
     addRepository(u"infrastructure"_s, castle.gitops.infrastructure, owners);
     addRepository(u"workloads"_s, castle.gitops.workloads, owners);
     for (const auto &[name, app] : castle.apps.asKeyValueRange()) {

@@ -33,8 +33,8 @@ Result<Lifetime> Lifetime::parse(QStringView text)
     }
     return failure(ErrorCode::InvalidInput,
         QCoreApplication::translate("castello::Lifetime",
-            "“%1” is no length of time; write a whole number with m, h or d for minutes, hours or "
-            "days, for example 12h")
+            "“%1” is not a valid duration; use a whole number followed by m (minutes), h (hours) "
+            "or d (days), for example 12h")
             .arg(text));
 }
 

@@ -86,7 +86,8 @@ bool readPool(const Cursor &cursor, MetalLb &balancer)
     }
     if (ranges.size() != 1) {
         cursor.report(u"bad-value"_s,
-            Text::tr("The pool must be one range, or one IPv4 range and one IPv6 range"));
+            Text::tr("The load balancer pool must be one address range, or one IPv4 range and one "
+                     "IPv6 range"));
         return false;
     }
     balancer.pool = ranges.first();

@@ -19,7 +19,7 @@ bool read(const Cursor &cursor, QUuid &target)
     target = text && form.match(*text).hasMatch() ? QUuid::fromString(*text) : QUuid();
     if (text && target.isNull()) {
         cursor.report(QStringLiteral("bad-value"),
-            Text::tr("“%1” is not a UUID; castello new makes one").arg(*text));
+            Text::tr("“%1” is not a UUID; castello new generates one").arg(*text));
     }
     return !target.isNull();
 }
@@ -38,7 +38,7 @@ bool read(const Cursor &cursor, HostRef &target)
     const QStringList parts = text->split(u'/');
     if (parts.size() != 2 || parts.contains(QString())) {
         cursor.report(QStringLiteral("bad-value"),
-            Text::tr("“%1” is not a host; write provider and host, for example home/%2")
+            Text::tr("“%1” is not a valid host; use the form provider/host, for example home/%2")
                 .arg(*text, usualKind().usualHost));
         return false;
     }
@@ -70,15 +70,15 @@ bool read(const Cursor &cursor, TalosPatch &target)
     const auto documents = readYamlDocuments(text->toUtf8(), YamlDialect::Strict, &tolerated);
     if (!documents) {
         cursor.report(QStringLiteral("bad-value"),
-            Text::tr("This patch is no YAML: line %1: %2")
+            Text::tr("This patch is not valid YAML: line %1: %2")
                 .arg(documents.error().position.line)
                 .arg(documents.error().message));
         return false;
     }
     if (documents->isEmpty() || !std::ranges::all_of(*documents, &YamlValue::isMapping)) {
         cursor.report(QStringLiteral("bad-value"),
-            Text::tr("A patch is a part of a Talos machine config, for example "
-                     "{machine: {sysctls: {vm.max_map_count: \"262144\"}}}"));
+            Text::tr("A patch must be a fragment of a Talos machine config, for example {machine: "
+                     "{sysctls: {vm.max_map_count: \"262144\"}}}"));
         return false;
     }
     target.documents = *documents;

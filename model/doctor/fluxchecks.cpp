@@ -40,18 +40,18 @@ void checkFolder(const QList<FluxUnit> &units, qsizetype i, QList<FluxFinding> &
             add("flux-path",
                 Text::tr("%1 cannot be built: %2 is not in the repository")
                     .arg(unit.name, fault.what),
-                Text::tr("Put it back, or take out what names it."),
+                Text::tr("Restore the missing file or folder, or remove the reference to it."),
                 fault.file,
                 fault.line);
         } else if (fault.kind == FolderFault::Kind::Loop) {
             add("flux-path",
-                Text::tr("%1 cannot be built: %2 leads back to itself").arg(unit.name, fault.what),
-                Text::tr("Take this entry out."),
+                Text::tr("%1 cannot be built: %2 includes itself").arg(unit.name, fault.what),
+                Text::tr("Remove the entry that makes the folder include itself."),
                 fault.file,
                 fault.line);
         } else if (fault.kind == FolderFault::Kind::Unreadable) {
             add("flux-yaml",
-                Text::tr("%1 cannot be built: a file is no YAML").arg(unit.name),
+                Text::tr("%1 cannot be built: a file is not valid YAML").arg(unit.name),
                 fault.what,
                 fault.file,
                 fault.line);
@@ -61,8 +61,8 @@ void checkFolder(const QList<FluxUnit> &units, qsizetype i, QList<FluxFinding> &
     if (!unit.decrypts && encrypted != unit.content.manifests.cend()) {
         add("flux-decryption",
             Text::tr("%1 has an encrypted file and no spec.decryption").arg(unit.name),
-            Text::tr("Give it the provider sops and the Secret with the key, or start "
-                     "kustomize-controller with --sops-age-secret."),
+            Text::tr("Set spec.decryption to the provider sops and the Secret that holds the key, "
+                     "or start kustomize-controller with --sops-age-secret."),
             encrypted->file,
             encrypted->line);
     }
@@ -103,10 +103,11 @@ FluxFinding disorder(const QList<FluxUnit> &units,
             user,
             Severity::Error,
             "flux-definition-order",
-            Text::tr("%1 applies %2 before %3, which defines that kind, can be installed; a new "
-                     "cluster stops here unless something else installs the definitions")
+            Text::tr("%1 applies %2 before %3, which provides its CRD, can be installed; on a new "
+                     "cluster, reconciliation stops here unless something else installs the CRDs")
                 .arg(name, object, bringer.name),
-            Text::tr("Move it into another Kustomization, which depends on %1.").arg(other));
+            Text::tr("Move the custom resource to another Kustomization that depends on %1.")
+                .arg(other));
     }
     if (order.precedes(readyOf(holder), appliedOf(user))) {
         const bool hasWebhook = bringer.chart && bringer.chart->hasWebhook;
@@ -114,19 +115,21 @@ FluxFinding disorder(const QList<FluxUnit> &units,
             user,
             Severity::Warning,
             hasWebhook ? "flux-webhook-race" : "flux-definition-order",
-            (hasWebhook ? Text::tr("%1 applies %2 while the webhook of %3 may not answer yet")
-                        : Text::tr("%1 applies %2 while %3 may not have defined that kind yet"))
+            (hasWebhook ? Text::tr("%1 applies %2 while the webhook of %3 may not be ready yet")
+                        : Text::tr("%1 applies %2 while %3 may not have installed its CRD yet"))
                 .arg(name, object, bringer.name),
-            Text::tr("%1 is Ready before its release is; give it “wait: true”.").arg(other));
+            Text::tr("%1 becomes Ready before its HelmRelease does; set “wait: true” on that "
+                     "Kustomization.")
+                .arg(other));
     }
     return findingAbout(units,
         user,
         Severity::Warning,
         "flux-definition-order",
-        Text::tr("%1 applies %2 without waiting for %3, which defines that kind; on a new cluster "
-                 "it fails until it is retried")
+        Text::tr("%1 applies %2 without waiting for %3, which provides its CRD; on a new cluster, "
+                 "reconciliation fails until it is retried")
             .arg(name, object, bringer.name),
-        Text::tr("Add %1 to its dependsOn.").arg(other));
+        Text::tr("Add %1 to the dependsOn of this Kustomization.").arg(other));
 }
 
 } // namespace
@@ -169,7 +172,7 @@ QList<FluxFinding> checkReferences(const QList<FluxUnit> &units)
                     "flux-dependency",
                     Text::tr("%1 waits for %2, which is not in the repository")
                         .arg(units.at(i).name, id),
-                    Text::tr("Put that back, or take it out of dependsOn.")));
+                    Text::tr("Restore the dependency, or remove it from dependsOn.")));
             }
         }
     }
@@ -188,9 +191,9 @@ QList<FluxFinding> checkCycles(const QList<FluxUnit> &units, const FluxOrdering 
             cycle.last(),
             Severity::Error,
             "flux-cycle",
-            Text::tr("These wait for each other for ever: %1").arg(names.join(u" → ")),
-            Text::tr("Take one dependsOn out. With “wait: true” a Kustomization also waits for "
-                     "those that it applies.")));
+            Text::tr("Circular dependency: %1").arg(names.join(u" → ")),
+            Text::tr("Remove one dependsOn entry. With “wait: true”, a Kustomization also waits "
+                     "for the Kustomizations that it applies.")));
     }
     return findings;
 }
@@ -231,7 +234,7 @@ QList<FluxFinding> checkDefinitions(
         }
         if (!others.isEmpty()) {
             findings.last().diagnostic.detail
-                += u' ' + Text::tr("The same holds for: %1.").arg(others.join(u", "));
+                += u' ' + Text::tr("The same problem also affects: %1.").arg(others.join(u", "));
         }
     }
     return findings;

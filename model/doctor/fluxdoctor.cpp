@@ -111,9 +111,10 @@ QList<FluxFinding> checkNeedlessWaits(const QList<FluxUnit> &units,
                     dependency.unit,
                     Severity::Hint,
                     "flux-needless-wait",
-                    Text::tr("%1 waits for %2, and seems to use nothing of it")
+                    Text::tr("Kustomization %1 waits for %2, but does not seem to need it")
                         .arg(units.at(dependency.unit).name, units.at(dependency.needed).name),
-                    Text::tr("Without that dependsOn, %1 answers about %2 s sooner.")
+                    Text::tr(
+                        "Without the unneeded dependsOn entry, %1 is available about %2 s sooner.")
                         .arg(best.name, QString::number(best.time.count()))));
         }
     }

@@ -27,7 +27,7 @@ constexpr qint64 kMaximumBytes = 4 * 1024 * 1024;
 std::unexpected<Error> notAFile(const QString &path)
 {
     return failure(
-        ErrorCode::InvalidInput, Text::tr("“%1” is not a file; name a castle file").arg(path));
+        ErrorCode::InvalidInput, Text::tr("“%1” is not a file; specify a castle file").arg(path));
 }
 
 Result<QByteArray> readFile(const QString &path)
@@ -35,7 +35,7 @@ Result<QByteArray> readFile(const QString &path)
     const QFileInfo info(path);
     if (!info.exists()) {
         return failure(ErrorCode::NotFound,
-            Text::tr("There is no file “%1”; check the name, or make a castle with castello new")
+            Text::tr("There is no file “%1”; check the name, or create a castle with castello new")
                 .arg(path));
     }
     if (!info.isFile()) {
@@ -50,7 +50,7 @@ Result<QByteArray> readFile(const QString &path)
     QByteArray text = file.read(kMaximumBytes + 1);
     if (file.error() != QFileDevice::NoError) {
         return failure(ErrorCode::Unexpected,
-            Text::tr("“%1” cannot be read to its end").arg(path),
+            Text::tr("“%1” could not be read completely").arg(path),
             file.errorString());
     }
     return withUtf16Converted(text); // a truncated file has an odd length, and stays too large
@@ -106,15 +106,15 @@ Result<CastleDocument> CastleDocument::open(const QString &path)
     }
     if (text->size() > kMaximumBytes) {
         return failure(ErrorCode::InvalidInput,
-            Text::tr("“%1” is larger than 4 MiB; that is no castle file").arg(path));
+            Text::tr("“%1” is larger than 4 MiB, the limit for a castle file").arg(path));
     }
     if (text->contains('\0')) {
         return failure(ErrorCode::InvalidInput,
-            Text::tr("“%1” is no text; open a castle file (*.castle.yaml)").arg(path));
+            Text::tr("“%1” is not a text file; open a castle file (*.castle.yaml)").arg(path));
     }
     if (!text->isValidUtf8()) {
         return failure(ErrorCode::InvalidInput,
-            Text::tr("“%1” is not a UTF-8 text; save it in UTF-8").arg(path));
+            Text::tr("“%1” is not encoded in UTF-8; save it as UTF-8").arg(path));
     }
     CastleDocument document = fromText(*std::move(text), path);
     document.m_savedText = document.m_text;
@@ -221,7 +221,8 @@ Result<void> CastleDocument::apply(const DocumentEdit &edit)
         && edit.range.end <= m_text.size();
     if (!isInside || m_text.sliced(edit.range.start, edit.range.size()) != edit.oldText) {
         return failure(ErrorCode::Conflict,
-            Text::tr("The text has changed since “%1”; that step cannot be done").arg(edit.name));
+            Text::tr("The text has changed since the edit “%1”, so that edit cannot be applied")
+                .arg(edit.name));
     }
     m_text = edit.applied(m_text);
     parse();
@@ -245,7 +246,8 @@ Result<void> CastleDocument::save(const QString &path)
 
     if (const QFileInfo folder(QFileInfo(path).absolutePath()); !folder.isDir()) {
         return failure(ErrorCode::NotFound,
-            Text::tr("There is no folder “%1”; make it, or save elsewhere").arg(folder.filePath()));
+            Text::tr("There is no folder “%1”; create it, or save elsewhere")
+                .arg(folder.filePath()));
     }
     if (const auto written = replaceFile(path, m_text); !written) {
         const ErrorCode code = written.error().code;
@@ -253,7 +255,8 @@ Result<void> CastleDocument::save(const QString &path)
             code,
             code == ErrorCode::PermissionDenied
                 ? Text::tr("“%1” cannot be written; check the permissions of its folder").arg(path)
-                : Text::tr("“%1” was not saved and is as it was; check the space on its disk")
+                : Text::tr(
+                      "“%1” was not saved, and the file is unchanged; check the free disk space")
                       .arg(path));
     }
     m_fileName = path;

@@ -249,7 +249,8 @@ Result<Additions> pasteItems(const Castle &castle, const QByteArray &yaml)
     }
     if (paths->isEmpty()) {
         return failure(ErrorCode::Conflict,
-            GestureText::tr("The castle already has these items, and can have only one of each"));
+            GestureText::tr("The castle already has the items on the clipboard, and can have only "
+                            "one of each"));
     }
     return Additions {
         changeBetween(

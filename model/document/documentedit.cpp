@@ -55,7 +55,7 @@ Result<DocumentEdit> firstThatMeans(const YamlValue &intended,
         }
     }
     return failure(ErrorCode::Conflict,
-        Text::tr("“%1” cannot be changed without touching something else; edit the text by hand")
+        Text::tr("“%1” cannot be changed without affecting other values; edit the YAML by hand")
             .arg(path));
 }
 
@@ -142,8 +142,8 @@ Result<DocumentEdit> editToRename(
     }
     if (!value || parent->find(newKey)) {
         return failure(value ? ErrorCode::Conflict : ErrorCode::InvalidInput,
-            value ? Text::tr("There is a “%1” already; choose another name").arg(newKey)
-                  : Text::tr("There is no “%1” in the text").arg(joinYamlPath(path)));
+            value ? Text::tr("“%1” already exists; choose another name").arg(newKey)
+                  : Text::tr("The YAML has no key “%1”").arg(joinYamlPath(path)));
     }
     const Result<YamlValue> intended
         = withoutYamlValue(*document, path).and_then([&](const YamlValue &without) {

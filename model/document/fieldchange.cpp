@@ -158,7 +158,7 @@ Result<void> checkForm(const SchemaField &field, const QString &text)
         return pair.match(text).hasMatch()
             ? Result<void>()
             : failure(ErrorCode::InvalidInput,
-                  Text::tr("Write names with their values: name=value, name=value"));
+                  Text::tr("Enter pairs in the form name=value, name=value"));
     }
     const QRegularExpression form(field.pattern);
     if (field.kind != FieldKind::Text || field.pattern.isEmpty() || form.match(text).hasMatch()) {
@@ -166,8 +166,8 @@ Result<void> checkForm(const SchemaField &field, const QString &text)
     }
     return failure(ErrorCode::InvalidInput,
         field.examples.isEmpty()
-            ? Text::tr("“%1” does not fit here. %2").arg(text, field.description)
-            : Text::tr("“%1” does not fit here. Write it like %2.", "value, examples")
+            ? Text::tr("“%1” is not valid here. %2").arg(text, field.description)
+            : Text::tr("“%1” is not valid here. Use a value such as %2.", "value, examples")
                   .arg(text, field.examples.join(u", "_s)));
 }
 
@@ -261,14 +261,14 @@ Result<DocumentChange> changeField(
 {
     if (!document.value()) {
         return failure(ErrorCode::Conflict,
-            Text::tr("The text cannot be read now; correct it in the text view first"));
+            Text::tr("The YAML has errors and cannot be read; correct it in the text view first"));
     }
     const SchemaField &field = target.field;
     const QString typed
         = field.kind == FieldKind::Pairs ? pairsText(text.trimmed()) : text.trimmed();
     if (typed.isEmpty()) {
         if (field.isRequired && field.kind != FieldKind::List) {
-            return failure(ErrorCode::InvalidInput, Text::tr("This must not be empty"));
+            return failure(ErrorCode::InvalidInput, Text::tr("This field must not be empty"));
         }
         if (!field.isRequired) {
             return resetField(document, target);
@@ -294,8 +294,9 @@ Result<DocumentChange> changeField(
 
 Result<DocumentChange> resetField(const CastleDocument &document, const FieldTarget &target)
 {
-    DocumentChange change {
-        Text::tr("Reset %1 of %2", "undo").arg(lowered(target.field.title), target.owner), {}};
+    DocumentChange change {Text::tr("Reset %1 of %2 to the default", "undo")
+                               .arg(lowered(target.field.title), target.owner),
+        {}};
     for (const QString &path : target.paths) {
         if (document.value() && valueAt(*document.value(), path)) {
             change.edits.append({path, {}});

@@ -57,23 +57,24 @@ QString read(TalosPatch &patch,
 {
     QFile file(path);
     if (!QFileInfo(path).isFile() || !file.open(QIODevice::ReadOnly)) {
-        return Text::tr("There is no patch “%1” beside the castle that could be read")
+        return Text::tr("The patch file “%1” is missing or cannot be read; its path is relative to "
+                        "the castle file")
             .arg(patch.file);
     }
     const QByteArray text = withUtf16Converted(file.read(kLargestPatch + 1));
     if (text.size() > kLargestPatch) {
-        return Text::tr("“%1” is larger than 1 MiB; that is no patch").arg(patch.file);
+        return Text::tr("“%1” is larger than 1 MiB, the limit for a patch").arg(patch.file);
     }
     secrets = findClearSecrets(text);
     const auto documents = readYamlDocuments(text, YamlDialect::Strict, tolerated);
     if (!documents) {
-        return Text::tr("“%1” is no YAML: line %2: %3")
+        return Text::tr("“%1” is not valid YAML: line %2: %3")
             .arg(patch.file)
             .arg(documents.error().position.line)
             .arg(documents.error().message);
     }
     if (documents->isEmpty() || !std::ranges::all_of(*documents, &YamlValue::isMapping)) {
-        return Text::tr("“%1” is no part of a Talos machine config").arg(patch.file);
+        return Text::tr("“%1” is not a fragment of a Talos machine config").arg(patch.file);
     }
     patch.documents = *documents;
     return {};
@@ -102,7 +103,7 @@ QList<Diagnostic> loadPatchFiles(Castle &castle, const YamlValue &document, cons
             };
             if (fileName.isEmpty()) {
                 report("patch-file",
-                    Text::tr("Save the castle first: “%1” is looked for beside it")
+                    Text::tr("Save the castle first: the path “%1” is relative to the castle file")
                         .arg(patch.file));
                 continue;
             }
@@ -126,7 +127,7 @@ QList<Diagnostic> loadPatchFiles(Castle &castle, const YamlValue &document, cons
             }
             if (!secrets.isEmpty()) {
                 report("secret-in-clear",
-                    Text::tr("Line %1 of “%2” seems to hold a secret in clear; take it out")
+                    Text::tr("Line %1 of “%2” seems to contain a secret in plaintext; remove it")
                         .arg(secrets.first().position.line)
                         .arg(patch.file));
             }

@@ -83,8 +83,8 @@ Result<void> requireInside(const QString &folder, const QString &path)
     }
     return failure(ErrorCode::InvalidInput,
         Text::tr(
-            "%1 leads out of %2, directly or through a symbolic link, so Castello does not use it. "
-            "Keep the file in that folder. If you did not write this castle, do not trust it")
+            "%1 points outside %2, directly or through a symbolic link, so Castello does not use "
+            "it. Keep the file in that folder. If you did not write this castle, do not trust it")
             .arg(QDir::toNativeSeparators(path), QDir::toNativeSeparators(folder)));
 }
 

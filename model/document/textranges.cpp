@@ -17,7 +17,7 @@ constexpr int kMaximumDepth = 200;
 std::unexpected<Error> refused(const QString &reason)
 {
     return failure(ErrorCode::InvalidInput,
-        Text::tr("The text cannot be edited piece by piece; edit it by hand"),
+        Text::tr("Castello cannot edit individual values in this YAML; edit it by hand"),
         reason);
 }
 
@@ -90,7 +90,7 @@ TextPart RangeReader::scalar(const LibyamlEvent &event) const
 Result<TextPart> RangeReader::readValue(const LibyamlEvent &event)
 {
     if (m_depth >= kMaximumDepth) {
-        return refused(Text::tr("It is nested too deeply"));
+        return refused(Text::tr("The YAML is nested too deeply"));
     }
     switch (event->type) {
     case YAML_SCALAR_EVENT:
@@ -162,7 +162,7 @@ Result<TextPart> RangeReader::readMapping(const LibyamlEvent &start)
             return part;
         }
         if (key->type != YAML_SCALAR_EVENT) {
-            return refused(Text::tr("A key is no text"));
+            return refused(Text::tr("A YAML key is not a string"));
         }
         Result<TextPart> value = readNext();
         if (!value) {

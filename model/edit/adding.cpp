@@ -23,7 +23,7 @@ Result<AddedService> addHostAt(Castle &castle, const QString &target)
     const auto kind = itemKindAt(target);
     if (kind != ItemKind::Castle && kind != ItemKind::Provider) {
         return failure(ErrorCode::InvalidInput,
-            GestureText::tr("A host stands by itself; drop it on the background"));
+            GestureText::tr("A host cannot be placed on another item; drop it on the background"));
     }
     const HostRef host = addHost(castle, keyOf(target));
     for (Group &group : castle.groups) {
@@ -39,7 +39,7 @@ Result<AddedService> addCloudAt(Castle &castle, const QString &target)
     const QString key = u"cloud"_s;
     if (itemKindAt(target) != ItemKind::Castle) {
         return failure(ErrorCode::InvalidInput,
-            GestureText::tr("A cloud stands by itself; drop it on the background"));
+            GestureText::tr("A cloud cannot be placed on another item; drop it on the background"));
     }
     if (!cloudsOf(castle).isEmpty() || castle.providers.contains(key)) {
         return failure(ErrorCode::Conflict, GestureText::tr("The castle has a cloud already"));
@@ -55,7 +55,8 @@ Result<AddedService> addNetworkAt(Castle &castle, const QString &target)
 {
     if (itemKindAt(target) != ItemKind::Castle) {
         return failure(ErrorCode::InvalidInput,
-            GestureText::tr("A network stands by itself; drop it on the background"));
+            GestureText::tr(
+                "A network cannot be placed on another item; drop it on the background"));
     }
     const QString key = addNetwork(castle);
     for (Group &group : castle.groups) {
@@ -87,7 +88,7 @@ Result<Destination> destinationOf(const Castle &castle, const QString &target)
         break;
     default:
         return failure(ErrorCode::InvalidInput,
-            GestureText::tr("Machines go onto a host, a network or the background"));
+            GestureText::tr("Drop machines on a host, a network or the background"));
     }
     if (destination.hosts.isEmpty()) {
         destination.hosts = castleAt(castle).hosts();
@@ -178,7 +179,7 @@ Result<AddedService> add(Castle &castle, PaletteKind kind, const QString &target
     case PaletteKind::Note:
         return AddedService {GestureText::tr("Add a note"), {}};
     case PaletteKind::Frame:
-        return AddedService {GestureText::tr("Add a frame"), {}};
+        return AddedService {GestureText::tr("Add a frame to the diagram"), {}};
     default:
         return addService(castle, kind, target);
     }
@@ -186,14 +187,16 @@ Result<AddedService> add(Castle &castle, PaletteKind kind, const QString &target
 
 std::unexpected<Error> onlyOne()
 {
-    return failure(ErrorCode::Conflict, GestureText::tr("There can be only one of these"));
+    return failure(
+        ErrorCode::Conflict, GestureText::tr("A castle can have only one item of this kind"));
 }
 
 Result<AddedService> duplicateGroup(Castle &castle, const Group &original)
 {
     if (original.role == MachineRole::ControlPlane) {
         return failure(ErrorCode::Conflict,
-            GestureText::tr("A cluster has one group of control planes; change how many they are"));
+            GestureText::tr(
+                "A cluster has only one group of control planes; change its count instead"));
     }
     Group &group = *groupAt(castle, addGroup(castle, original.role));
     const Group fresh = group;
@@ -302,8 +305,8 @@ Result<DocumentChange> addDataDisk(const Castle &castle, const QString &item, co
     Castle after = castle;
     Group *group = groupOfItem(after, item);
     if (group == nullptr || !isDnsLabel(name)) {
-        return failure(
-            ErrorCode::InvalidInput, Text::tr("Use lowercase letters, digits and dashes"));
+        return failure(ErrorCode::InvalidInput,
+            Text::tr("Use lowercase letters, digits and dashes in the disk's name"));
     }
     if (group->dataDisks.contains(name)) {
         return failure(

@@ -129,8 +129,8 @@ Result<void> connect(Castle &castle, Group &group, const QString &network)
         castle, network, std::max(usualAddressCount(group.role), group.count), group.count);
     if (!range) {
         return failure(ErrorCode::Conflict,
-            Text::tr("“%1” has no room for %n more machine(s); make it larger, or take addresses "
-                     "from something else",
+            Text::tr("The network “%1” has no free addresses for %n more machine(s); enlarge it, "
+                     "or free addresses that other items use",
                 nullptr,
                 group.count)
                 .arg(network));

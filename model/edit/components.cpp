@@ -18,7 +18,8 @@ constexpr int kUsualReplicas = 3;
 
 std::unexpected<Error> isThere()
 {
-    return failure(ErrorCode::Conflict, GestureText::tr("It is there already; there can be one"));
+    return failure(ErrorCode::Conflict,
+        GestureText::tr("The castle already has this component, and can have only one"));
 }
 
 /// Addresses of repositories that are to be replaced; a rule says so.
@@ -65,7 +66,8 @@ Result<void> addPool(Castle &castle, const QString &target)
 {
     if (castle.networks.isEmpty()) {
         return failure(ErrorCode::InvalidInput,
-            GestureText::tr("A load balancer hands out addresses of a network; add one first"));
+            GestureText::tr(
+                "A load balancer assigns addresses from a network; add a network first"));
     }
     const QString network = networkForPool(castle, target);
     const auto pool = lastFreeRange(castle, network, kUsualPool, 1);
@@ -218,7 +220,7 @@ Result<AddedService> addBackups(Castle &castle)
 /// First the one of the castle's own files, then the one that Flux reads.
 Result<AddedService> addRepository(Castle &castle)
 {
-    const QString name = GestureText::tr("Add repository");
+    const QString name = GestureText::tr("Add Git repository");
     if (!castle.gitops.infrastructure) {
         castle.gitops.infrastructure
             = InfrastructureRepository {usualRepository(castle, u"infrastructure"_s)};
@@ -228,7 +230,9 @@ Result<AddedService> addRepository(Castle &castle)
         addWorkloads(castle);
         return AddedService {name, u"gitops.workloads"_s};
     }
-    return failure(ErrorCode::Conflict, GestureText::tr("Both repositories are there already"));
+    return failure(ErrorCode::Conflict,
+        GestureText::tr(
+            "The castle already has an infrastructure repository and a workloads repository"));
 }
 
 } // namespace

@@ -11,13 +11,13 @@ namespace {
 std::unexpected<Error> notMachines()
 {
     return failure(
-        ErrorCode::InvalidInput, GestureText::tr("Only machines are connected to a network"));
+        ErrorCode::InvalidInput, GestureText::tr("Only machines can be connected to a network"));
 }
 
 std::unexpected<Error> noNetwork()
 {
     return failure(ErrorCode::InvalidInput,
-        GestureText::tr("That is not a network; end the connection on one"));
+        GestureText::tr("This item is not a network; end the connection on a network"));
 }
 
 } // namespace

@@ -12,17 +12,18 @@ Result<DocumentChange> setGroupCount(const Castle &castle, const QString &group,
     Group *target = groupOfItem(after, group);
     if (!target) {
         return failure(
-            ErrorCode::InvalidInput, GestureText::tr("Only a group of machines has a number"));
+            ErrorCode::InvalidInput, GestureText::tr("Only a group of machines has a count"));
     }
     if (count < 0 || count > kMaximumGroupCount) {
         return failure(ErrorCode::InvalidInput,
-            GestureText::tr("A group has up to %n machine(s)", nullptr, kMaximumGroupCount));
+            GestureText::tr("A group can have at most %n machine(s)", nullptr, kMaximumGroupCount));
     }
     setCount(after, *target, count);
     keepHosts(castle, after);
-    return changeBetween(GestureText::tr("Set %1 to %2", "a group to a number of machines")
-                             .arg(target->key)
-                             .arg(count),
+    return changeBetween(
+        GestureText::tr("Set the machine count of %1 to %2", "a group to a number of machines")
+            .arg(target->key)
+            .arg(count),
         castle,
         after);
 }

@@ -26,8 +26,8 @@ struct DiscardList
         if (reverted == edited) {
             return;
         }
-        const QString form = !wasThere ? Text::tr("Discard the new %1")
-            : !isThere                 ? Text::tr("Restore the removed %1")
+        const QString form = !wasThere ? Text::tr("Discard the pending addition of %1")
+            : !isThere                 ? Text::tr("Discard the pending removal of %1")
                                        : Text::tr("Discard the edits of %1");
         if (const DocumentChange change = changeBetween(form.arg(item), edited, reverted);
             !change.edits.isEmpty()) {

@@ -40,15 +40,15 @@ QString whyNoLink(ItemKind from, ItemKind to)
     switch (from) {
     case ItemKind::Group:
     case ItemKind::Machine:
-        return GestureText::tr("Machines connect to a network");
+        return GestureText::tr("Machines can be connected only to a network");
     case ItemKind::Network:
-        return GestureText::tr("A network connects to machines");
+        return GestureText::tr("A network can be connected only to machines");
     case ItemKind::Ingress:
         return GestureText::tr("Traefik routes a host name to an application or to Monitoring");
     case ItemKind::Longhorn:
         return GestureText::tr("Longhorn provides volumes to applications");
     case ItemKind::Monitoring:
-        return GestureText::tr("Monitoring connects to Traefik for a host name");
+        return GestureText::tr("Connect Monitoring to Traefik to give Grafana a host name");
     default:
         return GestureText::tr(
             "An application connects to Traefik for a host name, or to Longhorn for a volume");

@@ -48,7 +48,7 @@ private:
     static QString remarkOn(const QString &section)
     {
         return section == u"versions"
-            ? u" # a lock: nothing changes at rebirth because the application was updated"_s
+            ? u" # pinned: a redeploy uses these versions even after you update Castello"_s
             : QString();
     }
 

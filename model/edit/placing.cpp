@@ -30,7 +30,8 @@ Result<DocumentChange> placeOnHost(const Castle &castle, const QString &item, co
     Castle after = castle;
     Group *group = groupOfItem(after, item);
     if (!group) {
-        return failure(ErrorCode::InvalidInput, GestureText::tr("Only machines go on a host"));
+        return failure(
+            ErrorCode::InvalidInput, GestureText::tr("Only machines can be placed on a host"));
     }
     if (!castle.providers.contains(host.provider)) {
         return failure(ErrorCode::InvalidInput,
@@ -44,10 +45,10 @@ Result<DocumentChange> placeOnHost(const Castle &castle, const QString &item, co
     keepHosts(castle, after);
     if (after == castle) {
         return failure(ErrorCode::Conflict,
-            GestureText::tr("“%1” is on %2 already").arg(nameOfItem(item), host.host));
+            GestureText::tr("“%1” is on the host %2 already").arg(nameOfItem(item), host.host));
     }
     return changeBetween(
-        GestureText::tr("Place %1 on %2").arg(nameOfItem(item), host.host), castle, after);
+        GestureText::tr("Place %1 on host %2").arg(nameOfItem(item), host.host), castle, after);
 }
 
 } // namespace castello

@@ -225,7 +225,7 @@ Result<DocumentChange> removeItems(const Castle &castle, const QStringList &path
         const ItemKind kind = itemKindAt(path).value_or(ItemKind::Castle);
         if (kind == ItemKind::Castle) {
             return failure(ErrorCode::InvalidInput,
-                GestureText::tr("The castle itself cannot be removed; make a new one instead"));
+                GestureText::tr("The castle itself cannot be removed; create a new one instead"));
         }
         if (exists(after, path, kind)) {
             remove(after, path, kind);
@@ -240,7 +240,7 @@ Result<DocumentChange> removeItems(const Castle &castle, const QStringList &path
     const QString name = paths.size() != 1
         ? GestureText::tr("Remove %n item(s)", nullptr, int(paths.size()))
         : linkKindAt(paths.first())
-        ? GestureText::tr("Remove a line of %1").arg(keyOf(paths.first()))
+        ? GestureText::tr("Remove a connection of %1").arg(keyOf(paths.first()))
         : GestureText::tr("Remove %1").arg(nameOfItem(paths.first()));
     return changeBetween(name, castle, after);
 }

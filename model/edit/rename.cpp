@@ -26,7 +26,7 @@ QString yamlName(const QString &name)
 std::unexpected<Error> taken(const QString &name)
 {
     return failure(
-        ErrorCode::Conflict, Text::tr("There is a “%1” already; choose another name").arg(name));
+        ErrorCode::Conflict, Text::tr("“%1” already exists; choose another name").arg(name));
 }
 
 /// Every place that names a host: `replace` gives the new reference, or nothing to leave it.
@@ -96,9 +96,9 @@ Result<Addition> renameNetwork(const Castle &castle, const QString &key, const Q
     }
     if (!keepsCards(castle, key, name)) {
         return failure(ErrorCode::Conflict,
-            Text::tr("“%1” would come at another place among the networks of a group, and give "
-                     "its machines other hardware addresses; choose a name that keeps the "
-                     "alphabetical order")
+            Text::tr(
+                "The name “%1” would change the order of a group's networks, and therefore the MAC "
+                "addresses of its machines; choose a name that keeps the alphabetical order")
                 .arg(name));
     }
     QList<PathEdit> edits;
@@ -212,7 +212,8 @@ Result<Addition> renameItem(const Castle &castle, const QString &path, const QSt
     if (isHost ? name.isEmpty() || name.contains(u'/') || name.contains(u' ')
                : !label.match(name).hasMatch()) {
         return failure(ErrorCode::InvalidInput,
-            Text::tr("“%1” is no name; write small letters, digits and dashes").arg(name));
+            Text::tr("“%1” is not a valid name; use lowercase letters, digits and dashes")
+                .arg(name));
     }
     if (isHost) {
         return renameHost(castle, *hostAt(path), name);
@@ -235,7 +236,7 @@ Result<Addition> renameItem(const Castle &castle, const QString &path, const QSt
     if (kind == ItemKind::Chart && castle.charts.contains(key)) {
         return renameChart(castle, key, name);
     }
-    return failure(ErrorCode::InvalidInput, Text::tr("This item has no name of its own"));
+    return failure(ErrorCode::InvalidInput, Text::tr("This item cannot be renamed"));
 }
 
 } // namespace castello

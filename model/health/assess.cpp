@@ -37,7 +37,7 @@ QStringList consequencesForVolumes(const ObservedCastle &seen, const QStringList
         sentences << Text::tr("Volumes without any replica: %1.").arg(someOf(gone));
     }
     if (!atRisk.isEmpty()) {
-        sentences << Text::tr("Degraded volumes whose last good replica may be there: %1.")
+        sentences << Text::tr("Degraded volumes that may lose their last healthy replica: %1.")
                          .arg(someOf(atRisk));
     }
     if (!thinned.isEmpty()) {
@@ -97,10 +97,11 @@ QStringList consequencesForWorkloads(const ObservedCastle &seen, const QStringLi
     }
     QStringList sentences;
     if (!gone.isEmpty()) {
-        sentences << Text::tr("Without a pod until one starts elsewhere: %1.").arg(someOf(gone));
+        sentences << Text::tr("Workloads with no pod until one starts on another node: %1.")
+                         .arg(someOf(gone));
     }
     if (!thinned.isEmpty()) {
-        sentences << Text::tr("With fewer replicas: %1.").arg(someOf(thinned));
+        sentences << Text::tr("Workloads with fewer replicas: %1.").arg(someOf(thinned));
     }
     return sentences;
 }
@@ -116,8 +117,9 @@ QString consequenceOfLosing(const ObservedCastle &seen, const QStringList &machi
     }
     sentences += consequencesForWorkloads(seen, machines) + consequencesForVolumes(seen, machines);
     if (sentences.isEmpty()) {
-        return seen.objects[Watched::Pods].isEmpty() ? Text::tr("What ran there is not known.")
-                                                     : Text::tr("No application has a pod there.");
+        return seen.objects[Watched::Pods].isEmpty()
+            ? Text::tr("Castello does not know which pods are affected.")
+            : Text::tr("No application pod is affected.");
     }
     return sentences.join(u' ');
 }

@@ -107,11 +107,12 @@ void judgeBackups(const ObservedCastle &seen, const QJsonObject &volume, HealthI
         item.set(HealthState::Degraded,
             u"NotListed"_s,
             {},
-            {Text::tr("The PVC has a backup, but no entry in the list of volumes."),
-                {Text::tr("Deploy, or update the list without a deploy"),
+            {Text::tr("The PVC has a backup, but is not yet in the list of volumes that a redeploy "
+                      "restores."),
+                {Text::tr("Deploy, or update the list of backed-up volumes without a deploy"),
                     SuggestedCommand {Suggestion::Upkeep}}});
         item.consequence
-            = Text::tr("If the cluster is lost, the next deploy starts this PVC empty.");
+            = Text::tr("If the cluster is lost, the next deploy creates this PVC empty.");
     }
 }
 

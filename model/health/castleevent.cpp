@@ -120,7 +120,7 @@ QList<CastleEvent> healthEvents(const HealthReport &before, const HealthReport &
                 item.items,
                 item.needsAttention() ? item.reason : u"Recovered"_s,
                 item.needsAttention() ? item.diagnosis.cause + u' ' + item.consequence
-                                      : Text::tr("Needs attention no longer.")});
+                                      : Text::tr("This resource no longer needs attention.")});
         }
     }
     return events;

@@ -35,7 +35,7 @@ std::optional<Diagnosis> diagnoseChallenge(
                 ? Text::tr(
                       "The cluster reaches %1, but Let’s Encrypt cannot connect to it from the "
                       "internet. cert-manager waits at least an hour before the next attempt.")
-                : Text::tr("Let’s Encrypt reached another server than this cluster at %1. "
+                : Text::tr("At %1, Let’s Encrypt reached a server that is not this cluster. "
                            "cert-manager waits at least an hour before the next attempt."))
             .arg(host),
         {Text::tr("Correct the public DNS record and forward port 80 to Traefik, or use DNS-01 "

@@ -27,9 +27,9 @@ QString courseOf(const QList<Vitals> &samples, qsizetype which)
         lowest = gauge.up < lowest.up ? gauge : lowest;
     }
     if (lowest.isWhole()) {
-        return Text::tr("not affected.");
+        return Text::tr("the simulated failure caused no downtime.");
     }
-    const QString low = Text::tr("as few as %1 of %2; degraded for %3.")
+    const QString low = Text::tr("%1 of %2 were up at the worst point; degraded for %3.")
                             .arg(lowest.up)
                             .arg(lowest.wanted)
                             .arg(durationText(reduced));
@@ -37,8 +37,9 @@ QString courseOf(const QList<Vitals> &samples, qsizetype which)
         ? (lowest.isServing() ? Text::tr("quorum held")
                               : Text::tr("no quorum for %1").arg(durationText(down)))
         : lowest.kind == Gauge::Kind::Application
-        ? (lowest.isServing() ? Text::tr("answered throughout")
-                              : Text::tr("did not answer for %1").arg(durationText(down)))
+        ? (lowest.isServing()
+                  ? Text::tr("the application stayed available")
+                  : Text::tr("the application was unavailable for %1").arg(durationText(down)))
         : QString();
     return verdict.isEmpty() ? low : verdict + u"; "_s + low;
 }
@@ -52,12 +53,11 @@ QString addressesLine(const Vitals &before, const Vitals &after)
         }
     }
     return moved.isEmpty()
-        ? Text::tr("Addresses: all %n machine(s) came back with theirs, which are static. With new "
-                   "DHCP leases, etcd's members would have lost each other.",
+        ? Text::tr("Addresses: all %n machine(s) kept their static addresses. With new DHCP "
+                   "leases, the etcd members would have lost contact with each other.",
               nullptr,
               int(before.addresses.size()))
-        : Text::tr("Addresses: these machines depend on DHCP, or did not come back with their "
-                   "address: %1")
+        : Text::tr("Addresses: these machines depend on DHCP, or did not keep their address: %1")
               .arg(moved.join(", "_L1));
 }
 
@@ -79,7 +79,7 @@ QString Gauge::stateText() const
     }
     return kind != Kind::Application
         ? count
-        : (isServing() ? Text::tr("%1, answers") : Text::tr("%1, no answer")).arg(count);
+        : (isServing() ? Text::tr("%1, available") : Text::tr("%1, unavailable")).arg(count);
 }
 
 Vitals vitalsFromJson(const QJsonObject &json)
@@ -113,19 +113,21 @@ QString titleOf(const Drill &drill)
 {
     switch (drill.kind) {
     case Drill::Kind::PowerCut:
-        return Text::tr("%1 without power for %2").arg(drill.target, durationText(drill.duration));
+        return Text::tr("Failure drill: %1 is without power for %2")
+            .arg(drill.target, durationText(drill.duration));
     case Drill::Kind::Crash:
-        return Text::tr("%1 crashed and off for %2")
+        return Text::tr("Failure drill: %1 crashes and stays off for %2")
             .arg(drill.target, durationText(drill.duration));
     case Drill::Kind::FullDisk:
-        return Text::tr("The system disk of %1 full for %2")
+        return Text::tr("Failure drill: the system disk of %1 is full for %2")
             .arg(drill.target, durationText(drill.duration));
     case Drill::Kind::LostEtcd:
-        return Text::tr("etcd lost on every control plane, and recovered from a snapshot");
+        return Text::tr(
+            "Failure drill: etcd is lost on every control plane, and recovered from a snapshot");
     case Drill::Kind::Dhcp:
         break;
     }
-    return Text::tr("Every host rebooted, with new DHCP leases");
+    return Text::tr("Failure drill: every host reboots, with new DHCP leases");
 }
 
 QStringList drillReport(const Drill &drill,
@@ -137,24 +139,27 @@ QStringList drillReport(const Drill &drill,
         lines << addressesLine(samples.first(), samples.last());
     }
     if (drill.kind == Drill::Kind::LostEtcd) {
-        lines << Text::tr(
-            "Recovery: as the command “recover” does it, %1 after the loss. A real one "
-            "loses what happened since the last snapshot.")
+        lines << Text::tr("Recovery: etcd was restored as by the “recover” command, %1 after it "
+                          "was lost. A real recovery loses all changes since the last snapshot.")
                      .arg(durationText(drill.duration));
     }
     for (qsizetype which = 0; which < samples.first().gauges.size(); ++which) {
         lines << samples.first().gauges.at(which).title() + u": "_s + courseOf(samples, which);
     }
-    lines << (named ? Text::tr("Health: reported the failure after %1.").arg(durationText(*named))
-                    : Text::tr("Health: reported nothing new."));
+    lines << (named
+            ? Text::tr("Health check: reported the simulated failure after %1.")
+                  .arg(durationText(*named))
+            : Text::tr("Health check: reported no new problem during the simulated failure."));
     auto end = samples.crbegin();
     while (end->isWhole() && end + 1 != samples.crend() && (end + 1)->isWhole()) {
         ++end;
     }
     const QString whole = durationText(end->time - samples.first().time);
     return lines << (samples.last().isWhole()
-                   ? Text::tr("End: everything was up %1 after the start, by the lab's clock.")
-                   : Text::tr("End: not everything was up %1 after the start; see Health."))
+                   ? Text::tr("End of the failure drill: everything was up %1 after it started, in "
+                              "simulated time.")
+                   : Text::tr("End of the failure drill: not everything was up %1 after it "
+                              "started; see Health."))
                         .arg(whole);
 }
 

@@ -33,13 +33,13 @@ HealthItem fluxItem(
                                                     : u"gitops.workloads"_s);
     }
     const ObjectCondition ready = findCondition(object[u"status"], u"Ready");
-    const QString consequence
-        = Text::tr("Changes in Git are not applied through it; what is running stays up.");
+    const QString consequence = Text::tr(
+        "This Flux resource does not apply changes from Git; running workloads stay up.");
     if (object[u"spec"][u"suspend"].toBool()) {
         item.set(HealthState::Suspended,
             u"Suspended"_s,
             {},
-            {Text::tr("Somebody suspended it."),
+            {Text::tr("Reconciliation was suspended."),
                 {Text::tr("Resume Flux"), SuggestedCommand {Suggestion::FluxResume}}});
         item.consequence = consequence;
     } else if (ready.isTrue() || (!ready.isFalse() && isOnlyChecking(object))) {
@@ -55,8 +55,8 @@ HealthItem fluxItem(
             ready.reason,
             ready.message,
             diagnose(Trouble {type, ready.reason, ready.message})
-                .value_or(Diagnosis {Text::tr("Flux cannot reconcile it."),
-                    {Text::tr("Fix what the message names, then reconcile"),
+                .value_or(Diagnosis {Text::tr("Flux cannot reconcile this resource."),
+                    {Text::tr("Fix the error that Flux reports, then reconcile"),
                         SuggestedCommand {Suggestion::FluxReconcile}}}));
         item.consequence = consequence;
         item.since = ready.since;
@@ -92,10 +92,12 @@ HealthItem certificateItem(
     const QDateTime end = timeOf(status[u"notAfter"]);
     const QDateTime renewal = timeOf(status[u"renewalTime"]);
     const QString names = someOf(object[u"spec"][u"dnsNames"].toVariant().toStringList());
-    const QString remedy = Text::tr("See that its names lead to the castle, or that the DNS token "
-                                    "is valid; its events say what was refused.");
+    const QString remedy
+        = Text::tr("Check that the certificate's DNS names point to the cluster, or that the DNS "
+                   "token is valid; the certificate's events show what was refused.");
     const QString said = issuing.isFalse() ? issuing.message : ready.message;
-    const QString distrust = Text::tr("Browsers and programs refuse %1.").arg(names);
+    const QString distrust
+        = Text::tr("Browsers and other clients reject HTTPS connections to %1.").arg(names);
     item.since = ready.since;
     if (end.isValid() && end <= seen.now) {
         item.set(HealthState::Failed,
@@ -108,8 +110,9 @@ HealthItem certificateItem(
         item.set(HealthState::Degraded,
             u"NotRenewed"_s,
             issuing.message,
-            {Text::tr("Its renewal has been due for more than a day."), remedy});
-        item.consequence = Text::tr("It expires in %n day(s).", nullptr, int(seen.now.daysTo(end)));
+            {Text::tr("The certificate's renewal is more than a day overdue."), remedy});
+        item.consequence
+            = Text::tr("The certificate expires in %n day(s).", nullptr, int(seen.now.daysTo(end)));
         item.since = renewal.addDays(1);
     } else if (ready.isTrue()) {
         item.words = end.isValid() ? Text::tr("%n day(s) left", nullptr, int(seen.now.daysTo(end)))
@@ -119,7 +122,7 @@ HealthItem certificateItem(
         item.set(HealthState::Failed,
             ready.reason,
             said,
-            {Text::tr("No certificate is issued."), remedy});
+            {Text::tr("The certificate has not been issued."), remedy});
         item.consequence = distrust;
     } else {
         item.set(HealthState::Progressing, u"Issuing"_s, said);

@@ -84,7 +84,7 @@ QString kindText(const HealthItem &item)
     case HealthKind::Machine:
         return Text::tr("Machine", "health");
     case HealthKind::Disk:
-        return item.type.isEmpty() ? Text::tr("Disk", "health") : Text::tr("Claim", "health");
+        return item.type.isEmpty() ? Text::tr("Disk", "health") : Text::tr("PVC", "health");
     case HealthKind::Etcd:
         return u"etcd"_s;
     case HealthKind::KubernetesApi:

@@ -69,17 +69,17 @@ bool HealthReport::needsAttention() const
 QString HealthReport::summary() const
 {
     if (items.isEmpty()) {
-        return Text::tr("Nothing of this castle is deployed.");
+        return Text::tr("This castle is not deployed.");
     }
     if (const auto count = std::ranges::count_if(items, &HealthItem::needsAttention); count > 0) {
         const HealthItem &first = items.first();
-        return Text::tr("%n thing(s) need attention, first: %1 %2 (%3).", nullptr, int(count))
+        return Text::tr("%n item(s) need attention, first: %1 %2 (%3).", nullptr, int(count))
             .arg(kindText(first), first.name, first.reason);
     }
     if (const auto count = std::ranges::count(items, HealthState::Progressing, &HealthItem::state);
         count > 0) {
         return Text::tr(
-            "Nothing needs attention; %n thing(s) are progressing.", nullptr, int(count));
+            "Nothing needs attention; %n item(s) are not ready yet.", nullptr, int(count));
     }
     const auto youngest = std::ranges::max_element(items, {}, &HealthItem::since);
     return !youngest->isSinceExact && youngest->since.secsTo(time) < 60
@@ -102,9 +102,9 @@ HealthReport nextReport(const HealthReport &before, QList<HealthItem> items, con
             item.set(HealthState::Degraded,
                 u"Stuck"_s,
                 item.words,
-                {Text::tr("It does not become ready."),
-                    Text::tr("Its events and its log say why.")});
-            item.consequence = Text::tr("What was asked for does not run, or only in part.");
+                {Text::tr("The resource is not becoming ready."),
+                    Text::tr("Check the resource's events and logs for the cause.")});
+            item.consequence = Text::tr("The resource is not running, or is only partly running.");
         } else if (isRelated && old->state >= HealthState::Degraded
             && (isProgressing || item.isBeingChecked)) {
             item.set(old->state, old->reason, old->words, old->diagnosis);

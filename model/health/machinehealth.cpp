@@ -40,17 +40,19 @@ HealthItem providerItem(const ObservedCastle &seen, const QString &key)
         item.set(State::Failed,
             u"Unreachable"_s,
             trouble->toString(),
-            {Text::tr("Its server has lost its power or its network, or this computer has no way "
-                      "there."),
-                Text::tr("See that the server is on, and that this computer is on its network.")});
+            {Text::tr("The provider's server has lost power or its network connection, or is "
+                      "unreachable from this computer."),
+                Text::tr("Check that the server is on, and that this computer is connected to its "
+                         "network.")});
     } else {
         item.set(State::Failed,
             u"Refused"_s,
             trouble->detail,
-            {Text::tr("Its server answers, and does not tell what is there."), trouble->message});
+            {Text::tr("The provider's server responds, but does not list its hosts and VMs."),
+                trouble->message});
     }
-    item.consequence
-        = Text::tr("Its hosts and VMs are not seen, and nothing can be deployed there.");
+    item.consequence = Text::tr("The status of its hosts and VMs is unknown, and nothing can be "
+                                "deployed on this provider.");
     return item;
 }
 
@@ -71,22 +73,24 @@ HealthItem hostItem(
             u"Offline"_s,
             {},
             {Text::tr("The host has lost its power or its network."),
-                Text::tr("Switch it on, or look at its cables; the VMs start with it.")});
-        item.consequence = Text::tr("Down with it: %1.").arg(someOf(names)) + u' '
+                Text::tr("Power on the host, or check its cables; the VMs start with the host.")});
+        item.consequence = Text::tr("Machines that are also down: %1.").arg(someOf(names)) + u' '
             + consequenceOfLosing(seen, names);
     } else if (isUnseen) {
         item.set(State::Unknown,
             u"Unseen"_s,
             {},
-            {Text::tr("Its provider reports no status."), Text::tr("Fix the provider first.")});
-        item.consequence = Text::tr("Its machines stay up.");
+            {Text::tr("The provider reports no status for this host."),
+                Text::tr("Fix the problem reported for the provider first.")});
+        item.consequence = Text::tr("The host's machines stay up.");
     } else {
         item.set(State::Degraded,
             u"CutOff"_s,
             {},
             {Text::tr("The host is cut off from the other hosts."),
-                Text::tr("See that the hosts reach each other again.")});
-        item.consequence = Text::tr("Its machines stay up, but their VMs cannot be changed.");
+                Text::tr("Restore the network connection between the hosts.")});
+        item.consequence
+            = Text::tr("The host's machines stay up, but their VMs cannot be changed.");
     }
     return item;
 }
@@ -94,8 +98,9 @@ HealthItem hostItem(
 Diagnosis diagnosisOfService(const Trouble &trouble)
 {
     return diagnose(trouble).value_or(
-        Diagnosis {Text::tr("%1 does not run as it should.").arg(trouble.part),
-            Text::tr("Its log says why; the kernel's log says what it waits for.")});
+        Diagnosis {Text::tr("%1 is not running correctly.").arg(trouble.part),
+            Text::tr("Check the service's log for the cause; the kernel log shows what the service "
+                     "is waiting for.")});
 }
 
 /// Why a machine does nothing for the cluster; false when it does.
@@ -110,14 +115,14 @@ bool findFailure(const ObservedCastle &seen, const InspectedMachine &machine, He
             u"HostOffline"_s,
             {},
             {Text::tr("Its host %1 is offline.").arg(machine.host.host),
-                Text::tr("Bring the host back.")});
+                Text::tr("Bring the host back online.")});
     } else if (seen.hasNoPower(machine) && machine.vm && machine.vm->hasFailedUnderHa) {
         item.set(State::Failed,
             u"HaError"_s,
             {},
             {Text::tr("The HA manager could not start the VM and no longer tries."),
-                {Text::tr("Fix the cause, set the VM's HA state to disabled, and deploy. The "
-                          "events show why the start failed"),
+                {Text::tr("Fix the cause of the failed VM start, set the VM's HA state to "
+                          "disabled, and deploy. The events show why the start failed"),
                     SuggestedCommand {Suggestion::Events}}});
     } else if (machine.vm && machine.vm->isPaused && machine.services.isEmpty()) {
         item.set(State::Failed,
@@ -132,29 +137,29 @@ bool findFailure(const ObservedCastle &seen, const InspectedMachine &machine, He
         item.set(State::Failed,
             u"Gone"_s,
             ready.message,
-            {Text::tr("Its VM was deleted, or is no longer marked as the castle's."),
-                Text::tr("Look at the plan: a deploy makes it anew, or says what is in the way.")});
+            {Text::tr(
+                 "The machine's VM was deleted, or no longer has the castle's ownership tags."),
+                Text::tr("Review the plan: a deploy recreates the VM, or reports why it cannot.")});
     } else if (machine.talosTrouble && !ready.isTrue()) {
         item.set(State::Failed,
             u"Unreachable"_s,
             machine.talosTrouble->toString(),
-            {isUnseen ? Text::tr("Neither the machine nor its provider answers.")
-                      : Text::tr("The VM runs, and Talos does not answer: it starts, hangs, or has "
-                                 "lost its network."),
-                isUnseen ? Text::tr("Fix the provider first.")
-                         : Text::tr("Open its console; if it hangs, restart it.")});
+            {isUnseen ? Text::tr("Neither the machine nor its provider responds.")
+                      : Text::tr("The VM is running, but Talos does not respond: it is still "
+                                 "booting, is hung, or has lost its network connection."),
+                isUnseen ? Text::tr("Fix the problem reported for the provider first.")
+                         : Text::tr("Open the VM's console; if Talos is hung, restart the VM.")});
     } else if (!object.isEmpty() && !ready.isTrue()) {
         const auto kubelet = std::ranges::find(machine.services, u"kubelet"_s, &TalosService::id);
         const auto trouble = kubelet == machine.services.cend() ? std::nullopt : kubelet->trouble();
         item.set(State::Failed,
             u"NotReady"_s,
             ready.message,
-            trouble
-                ? diagnosisOfService(*trouble)
-                : Diagnosis {Text::tr("Its kubelet does not reach the Kubernetes API, or the "
-                                      "network of the pods is not up."),
-                      Text::tr(
-                          "The kubelet's log says which; right after a start, wait a minute.")});
+            trouble ? diagnosisOfService(*trouble)
+                    : Diagnosis {Text::tr("The kubelet cannot reach the Kubernetes API, or the pod "
+                                          "network is not up."),
+                          Text::tr("Check the kubelet's log for the cause; if the machine has just "
+                                   "started, wait a minute.")});
     }
     return item.state == State::Failed;
 }
@@ -167,37 +172,38 @@ void findWeakness(const ObservedCastle &seen, const InspectedMachine &machine, H
         item.set(State::Degraded,
             u"MemoryPressure"_s,
             memory.message,
-            {Text::tr("Its memory is nearly used up."),
-                {Text::tr("Limit the pods that use the most memory, or give the group more. This "
-                          "command lists them"),
+            {Text::tr("The machine's memory is nearly used up."),
+                {Text::tr("Limit the pods that use the most memory, or give the machine's group "
+                          "more memory. This command lists the pods"),
                     SuggestedCommand {Suggestion::Top}}});
         item.consequence
-            = Text::tr("The kubelet evicts pods, and no new ones are scheduled there.");
+            = Text::tr("The kubelet evicts pods, and no new pods are scheduled on this node.");
         item.since = memory.since;
     } else if (machine.talosTrouble) {
         item.set(State::Degraded,
             u"TalosUnreachable"_s,
             machine.talosTrouble->toString(),
-            {Text::tr(
-                 "Kubernetes has it as Ready, and its Talos API does not answer this computer."),
-                Text::tr("Let this computer reach its port 50000; if it has just hung, open its "
-                         "console.")});
-        item.consequence
-            = Text::tr("Its services and logs are not seen, and its config cannot be changed.");
+            {Text::tr("The node is Ready in Kubernetes, but its Talos API is unreachable from this "
+                      "computer."),
+                Text::tr("Allow this computer to reach port 50000 of the machine; if the machine "
+                         "has just hung, open its console.")});
+        item.consequence = Text::tr(
+            "Castello cannot show the machine's services and logs, or change its config.");
     } else if (object.isEmpty() && !seen.kubernetesTrouble) {
         item.set(State::Degraded,
             u"NotRegistered"_s,
             {},
-            {Text::tr("Talos runs, and Kubernetes has no node of this name."),
-                Text::tr("Wait if it has just started; else the kubelet's log says why, and a "
-                         "restart registers it anew.")});
-        item.consequence = Text::tr("No pod is scheduled there.");
+            {Text::tr("Talos is running, but Kubernetes has no node with this name."),
+                Text::tr("If the machine has just started, wait. Otherwise check the kubelet's log "
+                         "for the cause; a restart registers the node again.")});
+        item.consequence = Text::tr("No new pods are scheduled on this node.");
     } else if (object[u"spec"][u"unschedulable"].toBool()) {
         item.set(State::Suspended,
             u"SchedulingDisabled"_s,
             {},
-            {Text::tr("It was cordoned."), Text::tr("Uncordon it when the work on it is done.")});
-        item.consequence = Text::tr("No pod is scheduled there.");
+            {Text::tr("The node was cordoned."),
+                Text::tr("Uncordon the node when its maintenance is finished.")});
+        item.consequence = Text::tr("No new pods are scheduled on this node.");
     } else {
         item.since = findCondition(object[u"status"], u"Ready").since;
     }
@@ -211,15 +217,15 @@ HealthItem machineItem(const ObservedCastle &seen, const InspectedMachine &machi
         const bool isOfHost
             = seen.isOffline(machine.host) || seen.providerTroubles.contains(machine.host.provider);
         item.consequence = isOfHost
-            ? Text::tr("Nothing runs on it; see its host for what that means.")
+            ? Text::tr("Nothing runs on this machine; see its host's status for the consequences.")
             : consequenceOfLosing(seen, {machine.name});
         const auto isAttached = [&machine](const QJsonObject &volume) {
             return volume[u"status"][u"currentNodeID"] == machine.name;
         };
         if (std::ranges::any_of(seen.objects[Watched::Volumes], isAttached)) {
             item.consequence += u' '
-                + Text::tr("Pods elsewhere cannot have its volumes until it is back, or marked out "
-                           "of service.");
+                + Text::tr("Pods on other nodes cannot use its volumes until the machine is up "
+                           "again or is marked out of service.");
         }
     } else {
         findWeakness(seen, machine, item);
@@ -239,13 +245,15 @@ HealthItem serviceItem(
         trouble->state == u"Running" ? u"Unhealthy"_s : trouble->state,
         trouble->words,
         diagnosisOfService(*trouble));
-    item.consequence = name == u"etcd"         ? Text::tr("etcd lacks this member's vote.")
-        : name == u"kubelet" || name == u"cri" ? Text::tr("No pod starts on %1.").arg(machine.name)
+    item.consequence = name == u"etcd"
+        ? Text::tr("This member does not count toward etcd's quorum.")
+        : name == u"kubelet" || name == u"cri"
+        ? Text::tr("No new pod starts on %1.").arg(machine.name)
         : name == u"kube-apiserver"
         ? Text::tr("%1 does not serve the Kubernetes API.").arg(machine.name)
         : name == u"ext-iscsid"
         ? Text::tr("Longhorn cannot attach volumes on %1.").arg(machine.name)
-        : Text::tr("%1 does without it.").arg(machine.name);
+        : Text::tr("Machine %1 runs without this Talos service.").arg(machine.name);
     return item;
 }
 
@@ -286,18 +294,18 @@ HealthItem etcdItem(const ObservedCastle &seen, const EtcdVotes &votes)
         item.set(State::Unknown,
             u"Unseen"_s,
             {},
-            {Text::tr("etcd does not answer on %1.").arg(someOf(missing)),
+            {Text::tr("etcd does not respond on %1.").arg(someOf(missing)),
                 Text::tr(
-                    "See that the control planes are on, and that this computer reaches them.")});
-        item.consequence = Text::tr("Whether it has its quorum is not known.");
+                    "Check that the control planes are on and are reachable from this computer.")});
+        item.consequence = Text::tr("Castello cannot determine whether etcd has quorum.");
     } else if (!missing.isEmpty()) {
         item.set(votes.hasQuorum() ? State::Degraded : State::Failed,
             votes.hasQuorum() ? u"MemberDown"_s : u"NoQuorum"_s,
             {},
-            {Text::tr("etcd does not answer on %1.").arg(someOf(missing)),
+            {Text::tr("etcd does not respond on %1.").arg(someOf(missing)),
                 votes.hasQuorum()
                     ? Remedy(Text::tr(
-                          "Bring that control plane back before another one is restarted."))
+                          "Bring the failed control plane back before another one is restarted."))
                     : Remedy {Text::tr("Bring the control planes back. Recover etcd only if they "
                                        "are lost for good"),
                           SuggestedCommand {Suggestion::Recover}}});
@@ -316,10 +324,10 @@ HealthItem kubernetesItem(const ObservedCastle &seen, const EtcdVotes &votes)
         item.set(State::Unknown,
             u"ListFailed"_s,
             seen.listTroubles.first().toString(),
-            {Text::tr("The API does not list one kind of objects."),
+            {Text::tr("The Kubernetes API fails to list one kind of object."),
                 Text::tr("Fix the controller or webhook that the message names.")});
-        item.consequence
-            = Text::tr("Objects of that kind are missing here, or are as they were last seen.");
+        item.consequence = Text::tr("Kubernetes objects of the kind that cannot be listed are not "
+                                    "shown, or are shown with their last known status.");
     }
     if (!seen.kubernetesTrouble) {
         return item;
@@ -330,11 +338,11 @@ HealthItem kubernetesItem(const ObservedCastle &seen, const EtcdVotes &votes)
         error.toString(),
         !votes.mayHaveQuorum()
             ? Diagnosis {Text::tr("etcd has no quorum."), Text::tr("Fix etcd first.")}
-            : Diagnosis {
-                  Text::tr("No API server runs, or the endpoint does not lead to one from here."),
-                  Text::tr("The log of kube-apiserver on a control plane says which.")});
-    item.consequence
-        = Text::tr("No pod is started or moved. Workloads, volumes and Flux are not seen.");
+            : Diagnosis {Text::tr("No API server is running, or none is reachable from this "
+                                  "computer through the API endpoint."),
+                  Text::tr("Check the log of kube-apiserver on a control plane for the cause.")});
+    item.consequence = Text::tr("No new pods are started, and none are moved. The status of "
+                                "workloads, volumes and Flux is unknown.");
     return item;
 }
 
@@ -346,7 +354,7 @@ QString EtcdVotes::toText() const
     const QString form = !hasQuorum()
         ? Text::tr("etcd has %1 of %2 votes and no quorum: the Kubernetes API is down.")
         : isLastChance
-        ? Text::tr("etcd has %1 of %2 votes: quorum holds, and is lost with one more.")
+        ? Text::tr("etcd has %1 of %2 votes: quorum holds, but is lost if one more member fails.")
         : Text::tr("etcd has %1 of %2 votes: quorum holds.");
     return form.arg(well.size()).arg(members.size());
 }

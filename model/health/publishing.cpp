@@ -62,18 +62,19 @@ Diagnosis scanDiagnosis(const QString &name, const App &app, const QString &mess
     const QString image = imageName(app.image);
     if (!message.contains(refused)) {
         return {Text::tr("Flux cannot list the tags of %1.").arg(image),
-            Text::tr("Check the name of the image, and that the cluster reaches its registry.")};
+            Text::tr("Check the image name, and that the cluster can reach the registry.")};
     }
     if (!app.credentials.isEmpty()) {
         return {Text::tr("The registry refuses the login for %1, or the image does not exist yet.")
                     .arg(image),
-            {Text::tr("Store a token that may read the image as “%1”, then deploy")
+            {Text::tr("Store a token with read access to the image as the secret “%1”, then deploy")
                     .arg(app.credentials),
                 SuggestedCommand {Suggestion::Deploy}}};
     }
     return {Text::tr("The image %1 is private, or does not exist yet.").arg(image),
-        Text::tr("Push the site once. Then make the package public, because GitHub creates it as "
-                 "private, or set apps.%1.credentials.")
+        Text::tr(
+            "Push the app's source once, so that its image is built. Then make the image's package "
+            "public, because GitHub creates it as private, or set apps.%1.credentials.")
             .arg(name)};
 }
 
@@ -82,13 +83,13 @@ Diagnosis pushDiagnosis(const QString &message)
     static const QRegularExpression refused(u"read.only|permission|not allowed|denied|authoriz"_s,
         QRegularExpression::CaseInsensitiveOption);
     if (message.contains(refused)) {
-        return {Text::tr("Flux may not push the new version: the deploy key is read-only, or the "
-                         "branch is protected."),
+        return {Text::tr("Flux is not allowed to push the new version: the deploy key is "
+                         "read-only, or the branch is protected."),
             {Text::tr("Add the deploy key to the workloads repository again, with write access"),
                 SuggestedCommand {Suggestion::DeployKey}}};
     }
     return {Text::tr("Flux cannot write the new version to the workloads repository."),
-        Text::tr("Fix what the message names; Flux tries again within five minutes.")};
+        Text::tr("Fix the error that Flux reports; Flux tries again within five minutes.")};
 }
 
 HealthItem publishingHealth(
@@ -115,7 +116,7 @@ HealthItem publishingHealth(
             u"Suspended"_s,
             {},
             {Text::tr("Somebody suspended Flux's image automation."),
-                Text::tr("Resume it with “flux resume image”.")});
+                Text::tr("Resume the image automation with “flux resume image”.")});
     } else if (scan.isFalse()) {
         item.set(HealthState::Degraded,
             scan.reason,
@@ -136,7 +137,8 @@ HealthItem publishingHealth(
         item.set(HealthState::Progressing, u"Updating"_s, {});
     }
     if (item.needsAttention()) {
-        item.consequence = Text::tr("New versions of %1 are not published.").arg(it.app);
+        item.consequence
+            = Text::tr("New images of the app %1 are not deployed automatically.").arg(it.app);
     }
     item.caption = captionOf(it);
     item.words = item.words.isEmpty() ? item.caption : item.caption + u" · "_s + item.words;

@@ -34,8 +34,8 @@ HealthItem hostDisk(const HostRef &host, const HostCapacity &capacity)
             u"NearlyFull"_s,
             item.words,
             {Text::tr("The host's storage for disks is nearly full."),
-                Text::tr("Delete snapshots or VMs there, or enlarge the storage.")});
-        item.consequence = Text::tr("On thin storage, every VM there stalls once it is full.");
+                Text::tr("Delete snapshots or VMs from the storage, or enlarge it.")});
+        item.consequence = Text::tr("If thin-provisioned storage fills up, every VM on it stalls.");
     }
     return item;
 }
@@ -53,11 +53,11 @@ HealthItem systemDisk(
             u"DiskPressure"_s,
             pressure.message,
             {Text::tr("The system disk is full of images, logs or files of pods."),
-                {Text::tr("Raise systemDisk of its group and deploy, or find the pods that fill "
-                          "the disk"),
+                {Text::tr("Increase systemDisk of the machine's group and deploy, or find the pods "
+                          "that fill the disk"),
                     SuggestedCommand {Suggestion::Top}}});
         item.consequence
-            = Text::tr("The kubelet evicts pods, and no new ones are scheduled there.");
+            = Text::tr("The kubelet evicts pods, and no new pods are scheduled on this node.");
     }
     return item;
 }
@@ -83,20 +83,20 @@ QList<HealthItem> longhornDisks(const InspectedMachine &machine, const QJsonObje
             item.set(HealthState::Failed,
                 ready.reason,
                 ready.message,
-                {Text::tr("Longhorn cannot use the disk: it is not mounted, or is another one than "
-                          "before."),
-                    Text::tr("See that the VM has its data disk; the kernel's log says whether it "
-                             "was mounted.")});
-            item.consequence = Text::tr("The replicas on it do not count.");
+                {Text::tr(
+                     "Longhorn cannot use the disk: it is not mounted, or it has been replaced."),
+                    Text::tr("Check that the VM has its data disk; the kernel log shows whether "
+                             "the disk was mounted.")});
+            item.consequence = Text::tr("The replicas on this disk are unavailable.");
         } else if (room.isFalse() && room.reason == u"DiskPressure") {
             item.set(HealthState::Degraded,
                 room.reason,
                 room.message,
                 {Text::tr("Longhorn's disk is full, or fully reserved for replicas."),
-                    Text::tr("Delete snapshots or volumes, or enlarge the data disk of its group "
-                             "and deploy.")});
-            item.consequence
-                = Text::tr("No replica is placed there, and those that grow may fail.");
+                    Text::tr("Delete snapshots or volumes, or enlarge the data disk of the "
+                             "machine's group and deploy.")});
+            item.consequence = Text::tr("No new replicas are placed on this disk, and existing "
+                                        "replicas may fail as they grow.");
         }
         items.append(item);
     }
@@ -110,7 +110,8 @@ QString usersOf(const QJsonObject &volume)
         volume[u"status"][u"kubernetesStatus"][u"workloadsStatus"].toArray()) {
         pods.append(user[u"podName"].toString());
     }
-    return pods.isEmpty() ? QString() : u' ' + Text::tr("Used by: %1.").arg(someOf(pods));
+    return pods.isEmpty() ? QString()
+                          : u' ' + Text::tr("Pods that use the volume: %1.").arg(someOf(pods));
 }
 
 HealthItem volumeItem(
@@ -127,8 +128,9 @@ HealthItem volumeItem(
     item.downMachines = lost;
     item.lastBackup = timeOf(status[u"lastBackupAt"]);
     const Diagnosis ofMachines {
-        Text::tr("Replicas lie on machines that are down: %1.").arg(someOf(lost)),
-        Text::tr("Bring those machines back; do not destroy them, they hold the data.")};
+        Text::tr("Replicas are stored on machines that are down: %1.").arg(someOf(lost)),
+        Text::tr("Bring the machines that are down back online; do not destroy them, they hold the "
+                 "volume's data.")};
     if (robustness == u"faulted" || (!places.isEmpty() && lost.size() == places.size())) {
         item.set(HealthState::Failed,
             u"faulted"_s,
@@ -136,23 +138,26 @@ HealthItem volumeItem(
             !lost.isEmpty()
                 ? ofMachines
                 : Diagnosis {Text::tr("Every replica has failed, often on a full or broken disk."),
-                      Text::tr("Salvage a replica on Longhorn's page, or restore a backup.")});
-        item.consequence = Text::tr("Its data cannot be read or written.") + usersOf(volume);
+                      Text::tr("Salvage a replica in the Longhorn UI, or restore a backup.")});
+        item.consequence
+            = Text::tr("The volume's data cannot be read or written.") + usersOf(volume);
     } else if (robustness == u"degraded" || scheduled.isFalse() || !lost.isEmpty()) {
         item.set(HealthState::Degraded,
             u"degraded"_s,
             scheduled.message,
             !lost.isEmpty() ? ofMachines
                 : scheduled.isFalse()
-                ? Diagnosis {Text::tr("Too few machines have room for its replicas."),
-                      Text::tr("Add a worker with a data disk, or ask for fewer replicas.")}
-                : Diagnosis {Text::tr("A replica has failed, and Longhorn rebuilds it."),
-                      Text::tr("Restart no machine until it is healthy again.")});
+                ? Diagnosis {Text::tr(
+                                 "Too few machines have free space for the volume's replicas."),
+                      Text::tr("Add a worker with a data disk, or reduce the number of replicas.")}
+                : Diagnosis {Text::tr("A replica has failed, and Longhorn is rebuilding it."),
+                      Text::tr("Do not restart any machine until the volume is healthy again.")});
         const qsizetype left
             = std::clamp<qsizetype>(places.size() - lost.size(), 1, std::max(wanted - 1, 1));
         item.consequence
             = (left == 1
-                      ? Text::tr("It has no redundancy: the data is lost with the last replica.")
+                      ? Text::tr("The volume has no redundancy: if the last replica fails, the "
+                                 "data is lost.")
                       : Text::tr("At most %1 of %2 replicas hold its data.").arg(left).arg(wanted))
             + usersOf(volume);
         item.since = robustness == u"degraded" ? timeOf(status[u"lastDegradedAt"]) : QDateTime();
@@ -161,7 +166,7 @@ HealthItem volumeItem(
                          .arg(printable(status[u"state"].toString()));
         item.words += u"; "_s
             + (item.lastBackup.isValid()
-                    ? Text::tr("backed up %1")
+                    ? Text::tr("volume last backed up %1")
                           .arg(QLocale().toString(
                               item.lastBackup.toLocalTime(), QLocale::ShortFormat))
                     : Text::tr("no backup"));
@@ -180,9 +185,10 @@ HealthItem backupTargetItem(const QJsonObject &target)
             u"Unavailable"_s,
             away.message,
             {Text::tr("Longhorn cannot use the backup target."),
-                Text::tr("See that it runs and lets the machines in; after a change of its keys, "
-                         "deploy.")});
-        item.consequence = Text::tr("No volume is backed up, and a destroy is refused.");
+                Text::tr("Check that the backup target is running and allows access from the "
+                         "machines; if its keys have changed, deploy again.")});
+        item.consequence
+            = Text::tr("No volumes are backed up, and Castello refuses to destroy the cluster.");
         item.since = away.since;
     }
     return item;
@@ -197,8 +203,8 @@ HealthItem claimDisk(const UsageSeries &claim)
             u"NearlyFull"_s,
             item.words,
             {Text::tr("The volume is nearly full."),
-                Text::tr("Ask for more storage in its claim, or delete data.")});
-        item.consequence = Text::tr("Its application cannot write once it is full.");
+                Text::tr("Increase the storage request of the PVC, or delete data.")});
+        item.consequence = Text::tr("The application cannot write to the volume once it is full.");
     }
     return item;
 }

@@ -15,8 +15,8 @@ namespace {
 
 Remedy upkeepRemedy()
 {
-    return {Text::tr("Run the maintenance tasks, which report what fails. cron can run them while "
-                     "no window is open"),
+    return {Text::tr("Run the scheduled maintenance now to see which of its tasks fails. A cron "
+                     "job can run the maintenance while Castello is closed"),
         SuggestedCommand {Suggestion::Upkeep}};
 }
 
@@ -26,19 +26,20 @@ HealthItem snapshotsItem(const ObservedCastle &seen)
     const QDateTime born = seen.createdAt();
     const QDateTime last = seen.lastEtcdSnapshot < born ? QDateTime() : seen.lastEtcdSnapshot;
     item.words = last.isValid()
-        ? Text::tr("the last one is of %1")
+        ? Text::tr("last snapshot: %1")
               .arg(QLocale().toString(last.toLocalTime(), QLocale::ShortFormat))
-        : Text::tr("none yet", "snapshot");
+        : Text::tr("no snapshot yet", "snapshot");
     const QDateTime from = std::max(last, born); // an invalid time is before all others
     const std::chrono::seconds interval = seen.castle.cluster.etcdSnapshotInterval->length;
     if (!from.isValid() || from.secsTo(seen.now) > 2 * interval.count()) {
         item.set(HealthState::Degraded,
             u"Overdue"_s,
             item.words,
-            {Text::tr("An etcd snapshot is due every %1, and none was taken.")
+            {Text::tr("An etcd snapshot is scheduled every %1, but is overdue.")
                     .arg(durationText(interval)),
                 upkeepRemedy()});
-        item.consequence = Text::tr("A recovery would lose everything since the last one.");
+        item.consequence
+            = Text::tr("Recovering etcd would lose all changes since the last snapshot.");
     }
     return item;
 }
@@ -52,9 +53,12 @@ HealthItem exportItem(const QString &file, int days)
         item.set(days < 0 ? HealthState::Failed : HealthState::Degraded,
             days < 0 ? u"Expired"_s : u"NotRenewed"_s,
             item.words,
-            {Text::tr("The client certificate in this file was not renewed."), upkeepRemedy()});
-        item.consequence = Text::tr("Once it has expired, the cluster refuses whoever uses the "
-                                    "file; Castello does not need it.");
+            {Text::tr("The client certificate in the exported kubeconfig or talosconfig was not "
+                      "renewed."),
+                upkeepRemedy()});
+        item.consequence
+            = Text::tr("Once the certificate has expired, the cluster rejects clients that use "
+                       "this kubeconfig or talosconfig; Castello itself does not need the file.");
     }
     return item;
 }

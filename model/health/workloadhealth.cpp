@@ -144,7 +144,8 @@ std::optional<Diagnosis> portDiagnosis(const ObservedCastle &seen, const Workloa
         || std::ranges::none_of(workload.pods, isRunning)) {
         return std::nullopt;
     }
-    return Diagnosis {Text::tr("Its pods run, but do not answer on port %1.").arg(app->port),
+    return Diagnosis {
+        Text::tr("The pods are running, but do not respond on port %1.").arg(app->port),
         (app->healthPath.isEmpty()
                 ? Text::tr("Set apps.%1.port to the port on which the image listens.")
                 : Text::tr("Set apps.%1.port to the port on which the image listens, and check its "
@@ -173,10 +174,10 @@ HealthItem healthOf(const ObservedCastle &seen, const Workload &workload)
         item.set(HealthState::Suspended,
             u"ScaledToZero"_s,
             item.words,
-            {Text::tr("Somebody scaled it to 0."),
-                {Text::tr("Scale it up again"),
+            {Text::tr("The workload was scaled to 0."),
+                {Text::tr("Scale the workload up again"),
                     SuggestedCommand {Suggestion::Scale, {}, {item.id()}}}});
-        item.consequence = Text::tr("No replica is ready: it does not answer.");
+        item.consequence = Text::tr("No replica is ready: the workload is unavailable.");
         return item;
     }
     if (!pods.trouble && pods.ready >= item.replicas) {
@@ -188,8 +189,8 @@ HealthItem healthOf(const ObservedCastle &seen, const Workload &workload)
     item.since = workload.pods.isEmpty() && !pods.trouble
         ? findCondition(workload.object[u"status"], u"Available").since
         : pods.unreadySince;
-    const Diagnosis unknown {
-        Text::tr("Its pods do not become ready."), Text::tr("Its events and its log say why.")};
+    const Diagnosis unknown {Text::tr("The workload's pods do not become ready."),
+        Text::tr("Check the resource's events and logs for the cause.")};
     if (pods.trouble) {
         item.set(state,
             pods.trouble->state,
@@ -200,11 +201,12 @@ HealthItem healthOf(const ObservedCastle &seen, const Workload &workload)
         item.set(state,
             u"MachineDown"_s,
             item.words,
-            {Text::tr("It has pods on machines that are down: %1.").arg(someOf(pods.lostMachines)),
+            {Text::tr("The workload has pods on machines that are down: %1.")
+                    .arg(someOf(pods.lostMachines)),
                 workload.type == u"Deployment"
-                    ? Text::tr("Bring those back; else Kubernetes starts the pods elsewhere after "
-                               "five minutes.")
-                    : Text::tr("Bring those back.")});
+                    ? Text::tr("Bring the machines that are down back online; otherwise Kubernetes "
+                               "starts the pods on other nodes after five minutes.")
+                    : Text::tr("Bring the machines that are down back online.")});
     } else if (item.since.isValid() && item.since.secsTo(seen.now) > kProgressSeconds) {
         item.set(state, u"NotReady"_s, item.words, portDiagnosis(seen, workload).value_or(unknown));
     } else {
@@ -212,11 +214,11 @@ HealthItem healthOf(const ObservedCastle &seen, const Workload &workload)
         return item;
     }
     item.consequence = pods.isRestarting
-        ? Text::tr("It has been restarted several times, and answers in between.")
-        : pods.ready == 0 ? Text::tr("No replica is ready: it does not answer.")
+        ? Text::tr("The workload has restarted several times, and is available between restarts.")
+        : pods.ready == 0 ? Text::tr("No replica is ready: the workload is unavailable.")
         : pods.ready >= item.replicas
-        ? Text::tr("The rollout is stuck; the old replicas still answer.")
-        : Text::tr("%1 of %2 replicas answer.").arg(pods.ready).arg(item.replicas);
+        ? Text::tr("The rollout is stuck; the old replicas are still available.")
+        : Text::tr("%1 of %2 replicas are available.").arg(pods.ready).arg(item.replicas);
     return item;
 }
 

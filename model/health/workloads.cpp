@@ -102,7 +102,7 @@ Result<Workload> findWorkload(const ObservedCastle &seen, const QString &name)
     }
     if (found.size() > 1) {
         return failure(ErrorCode::InvalidInput,
-            Text::tr("“%1” may mean several workloads; name one of these: %2")
+            Text::tr("“%1” matches several workloads; specify one of these: %2")
                 .arg(name, listOf(found)));
     }
     if (const QJsonObject pod = seen.objects[Watched::Pods].value(name); !pod.isEmpty()) {
@@ -110,7 +110,8 @@ Result<Workload> findWorkload(const ObservedCastle &seen, const QString &name)
     }
     return failureWithRemedy(ErrorCode::NotFound,
         Text::tr("No machine, workload or pod is called “%1”").arg(name),
-        {Text::tr("List the names"), SuggestedCommand {Suggestion::HealthOfAll, seen.scope}});
+        {Text::tr("List the names of the machines and workloads"),
+            SuggestedCommand {Suggestion::HealthOfAll, seen.scope}});
 }
 
 Result<LogSource> findContainer(const ObservedCastle &seen, const QString &name)
@@ -132,7 +133,8 @@ Result<LogSource> findContainer(const ObservedCastle &seen, const QString &name)
                 }
             }
             return failure(ErrorCode::NotFound,
-                Text::tr("No container of %1 runs; its health says why").arg(name));
+                Text::tr("No container of %1 is running; check its health status for the cause")
+                    .arg(name));
         });
 }
 

@@ -66,7 +66,7 @@ SortedFile asTemplate(const QString &name)
     return {name,
         FileKind::Template,
         {},
-        ImportText::tr("is a template; render it, and import what comes of it")};
+        ImportText::tr("templates cannot be imported; render the template and import the output")};
 }
 
 /// What is broken of other files is of no concern.
@@ -88,23 +88,26 @@ bool mayBeImported(const QString &name)
 
 QString noInputRemark()
 {
-    return ImportText::tr("is none of the files that are imported");
+    return ImportText::tr("not a kind of file that Castello imports");
 }
 
 SortedFile sortFile(const QString &name, const QByteArray &text)
 {
     if (text.trimmed().isEmpty()) {
-        return {name, FileKind::Other, {}, ImportText::tr("is empty")};
+        return {name, FileKind::Other, {}, ImportText::tr("empty file")};
     }
     if (isTerraformName(name)) {
         return {name,
             FileKind::Terraform,
             {},
-            ImportText::tr("is no part of the Terraform project that has the VMs")};
+            ImportText::tr("not part of the Terraform project that defines the VMs")};
     }
     if (endsAs(name, {".tf.json"_L1, ".tofu.json"_L1})) {
-        return {
-            name, FileKind::Template, {}, ImportText::tr("is Terraform as JSON; name the state")};
+        return {name,
+            FileKind::Template,
+            {},
+            ImportText::tr(
+                "Terraform JSON syntax is not supported; import the state file instead")};
     }
     if (isTemplateName(name)) {
         return asTemplate(name);

@@ -121,7 +121,7 @@ QList<ForeignValue> ForeignFiles::opened(const QString &name, QList<ForeignValue
     }
     const Result<QList<YamlValue>> clear = m_sources.decrypt
         ? m_sources.decrypt(text(name).value_or(QByteArray()))
-        : failure(ErrorCode::PermissionDenied, ImportText::tr("there is no age key"));
+        : failure(ErrorCode::PermissionDenied, ImportText::tr("no age key is available"));
     if (clear) {
         // A machine config that is encrypted all over does not tell what in it is secret.
         const bool isAllOver = documents.first()[u"version"].text().startsWith("ENC["_L1)
@@ -133,7 +133,8 @@ QList<ForeignValue> ForeignFiles::opened(const QString &name, QList<ForeignValue
         m_report.addObstacle({ImportNote::Kind::LeftOut,
             {name},
             u"sops"_s,
-            ImportText::tr("only what stands in clear is read: %1").arg(clear.error().message)});
+            ImportText::tr("only the unencrypted values of this file were read: %1")
+                .arg(clear.error().message)});
     }
     return documents;
 }

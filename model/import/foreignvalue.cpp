@@ -108,20 +108,22 @@ QString whyUnresolved(const QString &text)
     static const QRegularExpression variable(uR"(\$\{([A-Za-z_]\w*+)[^{}\s]*+\})"_s);
     static const QRegularExpression vault(uR"(\A(?:op|vault|akv|bws|ref\+\w+)://)"_s);
     if (text.startsWith("ENC["_L1)) {
-        return ImportText::tr("is encrypted, and no key at hand opens it");
+        return ImportText::tr("the value is encrypted, and no available key can decrypt it");
     }
     if (text.contains(kUnknownPart)) {
-        return ImportText::tr("is sensitive, or not known without Terraform");
+        return ImportText::tr(
+            "the value is sensitive, or cannot be determined without running Terraform");
     }
     if (text.contains("://"_L1) && vault.match(text).hasMatch()) {
-        return ImportText::tr("lies in a vault");
+        return ImportText::tr("the value is stored in an external vault");
     }
     if (text.contains("{{"_L1) || text.contains("#{"_L1)) {
-        return ImportText::tr("is an expression of a template; import what it renders to");
+        return ImportText::tr(
+            "the value is a template expression; import the rendered output instead");
     }
     const auto named = text.contains("${"_L1) ? variable.match(text) : QRegularExpressionMatch();
     return named.hasMatch()
-        ? ImportText::tr("no talenv.yaml that can be read gives %1 a value").arg(named.captured(1))
+        ? ImportText::tr("%1 is not defined in any readable talenv.yaml").arg(named.captured(1))
         : QString();
 }
 

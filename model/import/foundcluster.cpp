@@ -76,7 +76,8 @@ void FoundCluster::tell(Fact fact, const ForeignValue &value, const QString &tex
         return;
     }
     if (text.contains("://"_L1) && (isSecretText(text) || !QUrl(text).userInfo().isEmpty())) {
-        leaveOut(value, ImportText::tr("has a login in it, and a castle is no place for one"));
+        leaveOut(value,
+            ImportText::tr("the URL contains credentials, which do not belong in a castle file"));
         return;
     }
     const bool lacksV = (fact == Fact::Talos || fact == Fact::Kubernetes) && text.front().isDigit();
@@ -88,7 +89,9 @@ void FoundCluster::tell(Fact fact, const ForeignValue &value, const QString &tex
         report.add({ImportNote::Kind::LeftOut,
             value.place,
             value.path,
-            ImportText::tr("%1 says otherwise, and goes first").arg(first.place.toString()),
+            ImportText::tr("the import source %1 has a different value for this setting, which "
+                           "takes precedence")
+                .arg(first.place.toString()),
             said.wasEncrypted ? QString() : said.text,
             first.text});
     }
@@ -127,7 +130,9 @@ void FoundCluster::addTo(qsizetype index, const FoundMachine &more)
             report.add({ImportNote::Kind::LeftOut,
                 more.place,
                 subject,
-                ImportText::tr("%1 says otherwise, and goes first").arg(machine.place.toString()),
+                ImportText::tr("the import source %1 has a different value for this setting, which "
+                               "takes precedence")
+                    .arg(machine.place.toString()),
                 second,
                 first});
         }
@@ -148,7 +153,7 @@ void FoundCluster::addTo(qsizetype index, const FoundMachine &more)
     if (!machine.config.isEmpty() && !more.config.isEmpty()) {
         report.leaveOut(more.place,
             u"patches"_s,
-            ImportText::tr("other files tell the config of its machines"));
+            ImportText::tr("the config of these machines is taken from other imported files"));
     }
     fillUnsaid(machine, more, &M::place, &M::name, &M::role, &M::likelyRole);
     fillUnsaid(machine, more, &M::dns, &M::ntp, &M::mtu, &M::vlan, &M::bridge);
@@ -196,7 +201,9 @@ void FoundCluster::addMachines(const QList<FoundMachine> &machines)
             report.add({ImportNote::Kind::Assumed,
                 machine.place,
                 machine.name,
-                ImportText::tr("is the same machine as %1, by the end of its name").arg(name)});
+                ImportText::tr("this machine is treated as the same machine as %1, because their "
+                               "names end the same way")
+                    .arg(name)});
             name = machine.name = machine.role && !m_machines.at(index).role
                 ? machine.name
                 : name; // Talos knows the host name
@@ -205,14 +212,14 @@ void FoundCluster::addMachines(const QList<FoundMachine> &machines)
             if (m_isClosed) {
                 report.leaveOut(machine.place,
                     machine.name,
-                    ImportText::tr("is no machine of the living cluster"));
+                    ImportText::tr("this machine is not in the running cluster"));
                 continue;
             }
             if (machine.address && m_byAddress.contains(*machine.address)) {
                 report.add({ImportNote::Kind::LeftOut,
                     machine.place,
                     machine.name,
-                    ImportText::tr("%1 has this address too")
+                    ImportText::tr("the machine %1 has the same IP address as this machine")
                         .arg(m_machines.at(m_byAddress.value(*machine.address)).name),
                     machine.address->toString()});
                 machine.address.reset();
@@ -247,14 +254,15 @@ void FoundCluster::dropUnmatchedVms()
 std::unexpected<Error> severalClusters(const QStringList &places)
 {
     return failure(ErrorCode::InvalidInput,
-        ImportText::tr("These are several clusters: %1. Name the files of one")
+        ImportText::tr(
+            "The files describe several clusters: %1. Specify the files of only one cluster")
             .arg(places.join(", "_L1)));
 }
 
 std::unexpected<Error> tooManyMachines()
 {
     return failure(ErrorCode::InvalidInput,
-        ImportText::tr("These files have more than %1 machines; import a part of them")
+        ImportText::tr("The files describe more than %1 machines; import fewer machines")
             .arg(kMostImportedMachines));
 }
 

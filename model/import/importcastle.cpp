@@ -105,8 +105,8 @@ private:
             const ImportNote rest {ImportNote::Kind::Assumed,
                 {name},
                 u"components, gitops, secrets"_s,
-                ImportText::tr("an OpenTofu project does not have them; its README.md names all "
-                               "that is to be added")};
+                ImportText::tr("an OpenTofu project does not contain these settings; its README.md "
+                               "lists everything that you must add")};
             return ImportedCastle {castleText(castle), {read, rest}, {}};
         });
     }
@@ -156,7 +156,10 @@ private:
             if (m_state.isEmpty()) {
                 names.append(file.name);
             } else {
-                m_files.passBy(file.name, ImportText::tr("%1 has every value").arg(m_state));
+                m_files.passBy(file.name,
+                    ImportText::tr("this file is not needed, because the Terraform state file %1 "
+                                   "has all values")
+                        .arg(m_state));
             }
         }
         return readTerraformProject(names, m_files, m_found);
@@ -196,9 +199,9 @@ private:
     {
         constexpr qsizetype kMostReasons = 20;
         QString message = m_found.report.obstacles().isEmpty()
-            ? ImportText::tr("There is no machine in these files; name Talos machine configs, a "
-                             "talconfig.yaml or topf.yaml, or a Terraform project or state with "
-                             "VMs of Proxmox VE")
+            ? ImportText::tr("No machines were found in these files. Specify Talos machine "
+                             "configs, a talconfig.yaml or topf.yaml, or a Terraform project or "
+                             "state with Proxmox VE VMs")
             : ImportText::tr("No machine could be read:");
         QList<ImportNote> obstacles = m_found.report.obstacles();
         if (std::ranges::contains(obstacles, ImportNote::Kind::LeftOut, &ImportNote::kind)) {

@@ -54,15 +54,15 @@ QString titleOf(ImportNote::Kind kind)
 {
     switch (kind) {
     case ImportNote::Kind::Read:
-        return ImportText::tr("Read");
+        return ImportText::tr("Imported values");
     case ImportNote::Kind::Assumed:
-        return ImportText::tr("Assumed");
+        return ImportText::tr("Assumed values");
     case ImportNote::Kind::LeftOut:
-        return ImportText::tr("Left out");
+        return ImportText::tr("Settings not imported");
     case ImportNote::Kind::PassedBy:
         break;
     }
-    return ImportText::tr("Skipped");
+    return ImportText::tr("Skipped by the import");
 }
 
 void ImportReport::add(const ImportNote &note)

@@ -55,7 +55,7 @@ Result<Cidr> Cidr::parse(QStringView text)
     if (cidr.m_network != *address) {
         return failure(ErrorCode::InvalidInput,
             QCoreApplication::translate("castello::Cidr",
-                "“%1” is an address inside a network; the network itself is written %2")
+                "“%1” is an address inside a network, not the network itself; use %2")
                 .arg(text, cidr.toString()));
     }
     return cidr;

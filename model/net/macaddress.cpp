@@ -40,9 +40,8 @@ Result<MacAddress> MacAddress::parse(QStringView text)
     if (!isValid || (mac.m_bytes.front() & kMulticastBit) != 0) {
         return failure(ErrorCode::InvalidInput,
             QCoreApplication::translate("castello::MacAddress",
-                "“%1” is not the hardware address of a network card; write six pairs of "
-                "hexadecimal "
-                "digits, for example BC:24:11:00:01:55")
+                "“%1” is not a valid MAC address for a network interface; use six pairs of "
+                "hexadecimal digits, for example BC:24:11:00:01:55")
                 .arg(text));
     }
     return mac;

@@ -71,16 +71,16 @@ Result<void> requireKnownState(const PlanDraft &draft, const Machine &machine)
 {
     if (machine.role == MachineRole::ControlPlane && !draft.world.isBootstrapped) {
         return failure(ErrorCode::Conflict,
-            Text::tr(
-                "%1 would have to be made anew, and etcd does not answer, so that nobody knows "
-                "what it holds; bring the control planes up first, or destroy the castle")
+            Text::tr("%1 would have to be recreated, but etcd does not respond, so Castello cannot "
+                     "check which data would be lost; start the control planes first, or destroy "
+                     "the cluster")
                 .arg(machine.name));
     }
     if (moves(draft, machine) && !draft.answers(machine.id)
         && draft.world.machines.value(machine.id).isEtcdMember) {
         return failure(ErrorCode::Conflict,
-            Text::tr("%1 is at %2 by its VM and at %3 by the castle, and does not answer at "
-                     "either; see that it runs, then deploy again")
+            Text::tr("%1 has the address %2 in its VM's settings and %3 in the castle file, and "
+                     "responds at neither; check that the machine is running, then deploy again")
                 .arg(machine.name,
                     livingAddress(draft, machine)->toString(),
                     machine.address().toString()));
@@ -97,10 +97,9 @@ Result<void> requireClearDisks(const PlanDraft &draft, const Machine &machine)
         return {};
     }
     return failure(ErrorCode::Conflict,
-        Text::tr(
-            "it cannot be told which data disk of %1 is which after this change; change or add "
-            "one at a time, each with a size of its own, and deploy in between. Detach a disk that "
-            "was added by hand first")
+        Text::tr("after this change, Castello could not tell the data disks of %1 apart; change or "
+                 "add one disk at a time, give each disk a different size, and deploy after each "
+                 "change. First detach any disk that was added by hand")
             .arg(machine.name));
 }
 
@@ -120,8 +119,8 @@ Result<void> requireSameRole(const PlanDraft &draft, const Machine &machine)
         return {};
     }
     return failure(ErrorCode::Conflict,
-        Text::tr("the role of %1 cannot change while it is deployed. Write the old role again, and "
-                 "add a new group with the other role")
+        Text::tr("the role of %1 cannot change while it is deployed. Restore the old role, and add "
+                 "a new group with the other role")
             .arg(machine.name));
 }
 
@@ -144,15 +143,15 @@ Result<void> requireOthers(const PlanDraft &draft)
     }
     if (remade.size() < 2) {
         return failure(ErrorCode::Conflict,
-            Text::tr("%1 would have to be made anew, and it is the only control plane: the cluster "
-                     "would be lost. Deploy a second control plane first, or destroy the castle "
-                     "and deploy it again")
+            Text::tr("%1 would have to be recreated, but it is the only control plane, so the "
+                     "cluster would be lost. Deploy a second control plane first, or destroy the "
+                     "cluster and deploy it again")
                 .arg(remade.first()));
     }
     if (!draft.world.isKubernetesReachable) {
         return failure(ErrorCode::Conflict,
-            Text::tr("%1 have to be made anew one after the other, and the Kubernetes API does not "
-                     "answer; bring the cluster up first")
+            Text::tr("%1 have to be recreated one at a time, but the Kubernetes API does not "
+                     "respond; bring the cluster up first")
                 .arg(remade.join(", "_L1)));
     }
     return {};
@@ -168,9 +167,8 @@ Result<void> requireFreeAddresses(const PlanDraft &draft)
             : nullptr;
         if (holder != nullptr) {
             return failure(ErrorCode::Conflict,
-                Text::tr(
-                    "%1 is to have the address %2, where %3 still is; deploy the new addresses "
-                    "first, then the new machine")
+                Text::tr("%1 needs the address %2, which %3 still uses; deploy the address changes "
+                         "first, then add the new machine")
                     .arg(machine.name, machine.address().toString(), holder->name));
         }
     }
@@ -221,7 +219,7 @@ Result<void> requireTurns(const PlanDraft &draft)
     QStringList names;
     std::ranges::transform(changed, std::back_inserter(names), &Machine::name);
     return failure(ErrorCode::Conflict,
-        Text::tr("%1 would take over each other's addresses; give them free ones first")
+        Text::tr("%1 would swap addresses with each other; move them to unused addresses first")
             .arg(names.join(", "_L1)));
 }
 
@@ -370,9 +368,8 @@ void addOutageNote(PlanDraft &draft, const QList<Machine> &changed)
             && disruptionOf(differencesOf(draft, machine)) >= Disruption::Restart;
     });
     if (restarts != changed.cend() && members < 3) {
-        draft.plan.notes.append(
-            Text::tr("the Kubernetes API is away while %1 restarts; only with three control planes "
-                     "or more does it stay")
+        draft.plan.notes.append(Text::tr("the Kubernetes API is unavailable while %1 restarts; it "
+                                         "stays available only with three or more control planes")
                 .arg(restarts->name));
     }
 }
@@ -412,8 +409,8 @@ Result<Plan> planRestart(const Castle &castle,
     const auto machine = std::ranges::find(draft.wanted, name, &Machine::name);
     if (machine == draft.wanted.end() || !draft.isFinished(machine->id) || moves(draft, *machine)) {
         return failure(ErrorCode::Conflict,
-            Text::tr("%1 has no VM that is surely ours and as the castle places it; look at the "
-                     "plan, and deploy first")
+            Text::tr("%1 has no VM that is known to belong to this castle and has the address set "
+                     "in the castle file; review the plan and deploy first")
                 .arg(name));
     }
     const ObservedVm &vm = *draft.findVm(machine->id);

@@ -36,7 +36,7 @@ Result<Plan> planDestroy(const Castle &castle, const ObservedWorld &world)
         return std::unexpected(std::move(checked).error());
     }
     const QString reason
-        = QCoreApplication::translate("castello::Planner", "the castle is destroyed");
+        = QCoreApplication::translate("castello::Planner", "the cluster is destroyed");
     const QList<StepId> kept = addLastBackup(draft, keepCertificates(draft));
     QList<StepId> gone;
     for (const MachineId &machine : draft.unwanted()) {
@@ -50,9 +50,8 @@ Result<Plan> planDestroy(const Castle &castle, const ObservedWorld &world)
     if (const auto hidden = findHiddenVm(draft); hidden && draft.plan.steps.isEmpty()) {
         return failure(ErrorCode::Unreachable,
             QCoreApplication::translate("castello::Planner",
-                "VM %1 on %2 could not be read and may be of this castle, so it stays; see that "
-                "its "
-                "host answers, and destroy again")
+                "VM %1 on %2 may belong to this castle, but could not be read, so it is not "
+                "destroyed; check that its host responds, then destroy again")
                 .arg(hidden->id)
                 .arg(hidden->host.toString()),
             hidden->trouble);

@@ -23,63 +23,64 @@ const QList<FailureSignature> &signatures()
         {{},
             R"(\[Talos: ([^\]]*, )?network\b)",
             QT_TRANSLATE_NOOP("castello::Diagnosis",
-                "The machine's network is not complete: no gateway or no DNS server answers."),
+                "The machine's network is not ready: the gateway or the DNS server does not "
+                "respond."),
             QT_TRANSLATE_NOOP("castello::Diagnosis",
-                "Compare gateway and DNS of its network in the castle with what is there.")},
+                "Check that the gateway and DNS servers in the castle file match the machine's "
+                "real network.")},
         {{},
             R"(\[Talos: ([^\]]*, )?time\b)",
             QT_TRANSLATE_NOOP("castello::Diagnosis",
                 "The machine cannot sync its clock, so it cannot join the cluster."),
             QT_TRANSLATE_NOOP("castello::Diagnosis",
-                "Let it reach a time server (UDP 123; since Talos v1.14 also TCP 4460), or name "
-                "one of yours under “ntp” of its "
-                "network.")},
+                "Allow the machine to reach a time server (UDP 123; since Talos v1.14 also TCP "
+                "4460), or set your own server under “ntp” of its network.")},
         // What the layer below says: trouble.h.
         {{},
             R"(\nVM \[(stopped|gone)\])",
-            QT_TRANSLATE_NOOP("castello::Diagnosis", "The VM does not run."),
+            QT_TRANSLATE_NOOP("castello::Diagnosis", "The VM is not running."),
             QT_TRANSLATE_NOOP("castello::Diagnosis",
-                "Somebody switched it off, or its host ran out of memory; deploy again to start "
+                "The VM was powered off, or its host ran out of memory; deploy again to start "
                 "it.")},
         {{},
             R"(\n\S+ \[(ErrImagePull|ImagePullBackOff|\w+\]: .*failed to pull))",
             QT_TRANSLATE_NOOP("castello::Diagnosis", "An image cannot be pulled."),
             QT_TRANSLATE_NOOP("castello::Diagnosis",
-                "Let the machine reach the registry that is named, or check its mirror "
-                "(cluster.registryMirrors) with authority and login (sources).")},
+                "Allow the machine to reach the registry named in the message, or check the "
+                "registry's mirror (cluster.registryMirrors) and its CA and credentials "
+                "(sources).")},
         {{},
             R"(\n\S+ \[(CrashLoopBackOff|\w*Error|OOMKilled|Failed|\w+\]: Error running))",
             QT_TRANSLATE_NOOP(
                 "castello::Diagnosis", "A service or container fails on the machine."),
             QT_TRANSLATE_NOOP("castello::Diagnosis",
-                "Its last messages are shown; check the castle's patches, sysctls and memory "
-                "first.")},
+                "The last messages of the failing service or container are shown; check the "
+                "castle's patches, sysctls and memory first.")},
         {{},
             R"(\n(\S+ \[ContainerCreating|kubelet \[Preparing))",
-            QT_TRANSLATE_NOOP(
-                "castello::Diagnosis", "Images are still being pulled, or containers made."),
             QT_TRANSLATE_NOOP("castello::Diagnosis",
-                "Run again to wait on; a mirror nearby (cluster.registryMirrors) makes it "
-                "quicker.")},
+                "Images are still being pulled, or containers are still being created."),
+            QT_TRANSLATE_NOOP("castello::Diagnosis",
+                "Run the operation again to keep waiting; a local registry mirror "
+                "(cluster.registryMirrors) speeds up pulls.")},
         {{StepKind::AwaitKubernetes, StepKind::FetchKubeconfig},
             R"(\n\S+ \[\w+\])",
             QT_TRANSLATE_NOOP("castello::Diagnosis", "No control plane is up yet."),
             QT_TRANSLATE_NOOP("castello::Diagnosis",
-                "What each part waits for is shown; “talosctl logs” and “talosctl dmesg” say "
-                "more.")},
+                "The messages show what each component is waiting for; use “talosctl logs” and "
+                "“talosctl dmesg” for details.")},
 
         {{},
             R"(\[Talos: ([^\]]*, )?services: [^\]]*\bext-)",
             QT_TRANSLATE_NOOP(
                 "castello::Diagnosis", "The service of a system extension does not start."),
             QT_TRANSLATE_NOOP("castello::Diagnosis",
-                "Open the VM's console: Talos names the service and what it lacks.")},
+                "Open the VM's console: Talos shows the service and what it is missing.")},
         {{StepKind::AwaitEtcdMember, StepKind::Bootstrap},
             R"(\[Talos: ([^\]]*, )?services\b)",
             QT_TRANSLATE_NOOP("castello::Diagnosis",
-                "etcd does not start: its image cannot be fetched, or the control planes do not "
-                "reach "
-                "each other."),
+                "etcd does not start: its image cannot be pulled, or the control planes cannot "
+                "reach each other."),
             QT_TRANSLATE_NOOP("castello::Diagnosis",
                 "Let the machines reach the internet (registry.k8s.io) and each other (TCP 2379 "
                 "and "
@@ -94,12 +95,11 @@ const QList<FailureSignature> &signatures()
         {{StepKind::AwaitReady},
             R"(\[Talos: ([^\]]*, )?nodeReady\b)",
             QT_TRANSLATE_NOOP("castello::Diagnosis",
-                "The network of the pods does not start: the images of the CNI cannot be fetched, "
-                "or "
-                "none is installed."),
+                "The pod network does not start: the CNI images cannot be pulled, or no CNI is "
+                "installed."),
             QT_TRANSLATE_NOOP("castello::Diagnosis",
-                "Let the machine reach the internet (ghcr.io); where “cni: none” is set, install "
-                "yours.")},
+                "Let the machine reach the internet (ghcr.io); if “cni: none” is set, install your "
+                "own CNI.")},
         // Longhorn on Talos: talos#9134, extensions#463, talos#11940.
         {{StepKind::AwaitReady},
             R"(\[Talos: ext-iscsid\])",
@@ -107,63 +107,64 @@ const QList<FailureSignature> &signatures()
                 "The machine's image lacks the system extension iscsi-tools, which Longhorn "
                 "needs."),
             QT_TRANSLATE_NOOP("castello::Diagnosis",
-                "Destroy the machine and deploy again: it is made from the castle's own image.")},
+                "Destroy the machine and deploy again: it is then recreated from the castle's own "
+                "image.")},
         {{StepKind::AwaitReady},
             R"(\[Talos: u-[^\]]*\])",
             QT_TRANSLATE_NOOP("castello::Diagnosis", "No disk of the machine fits the volume."),
             QT_TRANSLATE_NOOP("castello::Diagnosis",
-                "See that the VM has the data disk, with the size that the castle "
-                "says.")},
+                "Check that the VM has the data disk, with the size set in the castle file.")},
         // Waits that nobody says anything about. talos#5823, #7202, #8371: a processor that is too
         // old.
         {{StepKind::AwaitMaintenance},
             "",
             QT_TRANSLATE_NOOP("castello::Diagnosis",
-                "The VM is running, but Talos does not answer at its planned address."),
+                "The VM is running, but Talos does not respond at its planned address."),
             QT_TRANSLATE_NOOP("castello::Diagnosis",
                 "Open the VM's console. If Talos shows no address or a different one, its network "
                 "or VLAN is wrong. If it keeps rebooting, the CPU type is too old.")},
         {{StepKind::AwaitTalos},
             "",
             QT_TRANSLATE_NOOP("castello::Diagnosis",
-                "The machine took its config and did not come back with it."),
+                "The machine accepted its config, but has not responded since."),
             QT_TRANSLATE_NOOP("castello::Diagnosis",
-                "Open the VM's console: Talos says there what it waits for. A worker "
-                "waits "
-                "for the first control plane.")},
+                "Open the VM's console: Talos shows what it is waiting for. A worker waits for the "
+                "first control plane.")},
         {{StepKind::AwaitKubernetes},
             "([0-9A-F]{2}:){31}", // the fingerprint of a certificate
             QT_TRANSLATE_NOOP("castello::Diagnosis",
-                "The endpoint leads to a server that shows a certificate for another name."),
+                "The server at the API endpoint presents a certificate for a different name."),
             QT_TRANSLATE_NOOP("castello::Diagnosis",
-                "See that its name leads to this castle's control planes, and that each of them "
-                "runs.")},
+                "Check that the endpoint's DNS name points to this cluster's control planes, and "
+                "that all of them are running.")},
         {{StepKind::AwaitKubernetes},
             "",
             QT_TRANSLATE_NOOP("castello::Diagnosis",
-                "The control planes run, and the endpoint's address does not answer from here."),
+                "The control planes are running, but the API endpoint is unreachable from this "
+                "computer."),
             QT_TRANSLATE_NOOP("castello::Diagnosis",
-                "The virtual address must lie in the control planes' network, and this computer "
-                "must "
-                "have a way there.")},
+                "The virtual IP (VIP) must be in the control planes' network, and this computer "
+                "must have a route to that network.")},
         {{StepKind::CordonAndDrain},
             "",
             QT_TRANSLATE_NOOP("castello::Diagnosis",
                 "Pods cannot be evicted: it would violate a PodDisruptionBudget."),
             QT_TRANSLATE_NOOP("castello::Diagnosis",
-                "Add a machine first, or relax the budget of the pod that is named.")},
+                "Add a machine first, or relax the PodDisruptionBudget of the pod named in the "
+                "message.")},
         {{StepKind::ShutDownVm},
             "",
             QT_TRANSLATE_NOOP("castello::Diagnosis",
                 "The machine does not shut down: something is still being unmounted."),
-            QT_TRANSLATE_NOOP(
-                "castello::Diagnosis", "Look at its console; run again when it has ended.")},
+            QT_TRANSLATE_NOOP("castello::Diagnosis",
+                "Check the VM's console, and run the operation again when the shutdown has "
+                "finished.")},
         {{StepKind::InstallFlux, StepKind::ConnectFlux, StepKind::AwaitFlux},
             "",
             QT_TRANSLATE_NOOP("castello::Diagnosis", "Flux did not reconcile in time."),
             QT_TRANSLATE_NOOP("castello::Diagnosis",
                 "The step's last message is from Flux. Often something external is missing: an "
-                "image, a DNS name that points to the castle, a free address.")},
+                "image, a DNS name that points to the cluster, or a free IP address.")},
     };
     return known;
 }
@@ -179,57 +180,61 @@ const QList<FailureSignature> &workloadSignatures()
             QT_TRANSLATE_NOOP(
                 "castello::Diagnosis", "The registry has no image of this name and tag."),
             QT_TRANSLATE_NOOP("castello::Diagnosis",
-                "Correct the image where it is written, in the castle or in Git, or push it to the "
+                "Correct the image name in the castle file or in Git, or push the image to the "
                 "registry.")},
         {{},
             R"(\[(ErrImagePull|ImagePullBackOff)\].*(access denied|[Uu]nauthorized|403 Forbidden))",
             QT_TRANSLATE_NOOP("castello::Diagnosis",
                 "The registry refuses the image: it is private, or its name is wrong."),
             QT_TRANSLATE_NOOP("castello::Diagnosis",
-                "Check the name; a private image needs a login (sources) or an imagePullSecret.")},
+                "Check the image name; a private image needs a registry login (“sources” in the "
+                "castle file) or an imagePullSecret.")},
         {{},
             R"(\[OOMKilled)",
             QT_TRANSLATE_NOOP(
                 "castello::Diagnosis", "The container was killed because it ran out of memory."),
-            QT_TRANSLATE_NOOP(
-                "castello::Diagnosis", "Raise its memory limit, or give the machine more memory.")},
+            QT_TRANSLATE_NOOP("castello::Diagnosis",
+                "Raise the container's memory limit, or give the machine more memory.")},
         {{},
             R"(\[CreateContainerConfigError)",
             QT_TRANSLATE_NOOP("castello::Diagnosis",
-                "The container needs a Secret or ConfigMap that is not there, or may not run as "
-                "its user."),
-            QT_TRANSLATE_NOOP(
-                "castello::Diagnosis", "Add what the message names to the workloads repository.")},
+                "The container needs a Secret or ConfigMap that does not exist, or is not allowed "
+                "to run as its configured user."),
+            QT_TRANSLATE_NOOP("castello::Diagnosis",
+                "Add the object named in the message to the workloads repository.")},
         {{},
             R"(\[(CrashLoopBackOff|Error|StartError|RunContainerError|CreateContainerError)\])",
             QT_TRANSLATE_NOOP("castello::Diagnosis", "The container exits right after it starts."),
             QT_TRANSLATE_NOOP("castello::Diagnosis",
-                "Fix its settings or its image. The log of its previous run says why it exits"),
+                "Fix the container's settings or image. The log of its previous run says why it "
+                "exits"),
             Suggestion::PreviousLogs},
         {{},
             R"(\[Unschedulable\].*PersistentVolumeClaim)",
-            QT_TRANSLATE_NOOP(
-                "castello::Diagnosis", "The pod waits for a volume that nobody provides."),
             QT_TRANSLATE_NOOP("castello::Diagnosis",
-                "See that the claim names a storage class that exists, and that Longhorn is "
+                "The pod is waiting for a volume that has not been provisioned."),
+            QT_TRANSLATE_NOOP("castello::Diagnosis",
+                "Check that the PVC uses a storage class that exists, and that Longhorn is "
                 "healthy.")},
         {{},
             R"(\[Unschedulable)",
             QT_TRANSLATE_NOOP("castello::Diagnosis",
-                "No machine has room for the pod, or those that have are cordoned or tainted."),
-            QT_TRANSLATE_NOOP(
-                "castello::Diagnosis", "Lower its requests, uncordon a machine, or add a worker.")},
+                "No node has enough free resources for the pod, or the nodes that do are cordoned "
+                "or tainted."),
+            QT_TRANSLATE_NOOP("castello::Diagnosis",
+                "Lower the pod's resource requests, uncordon a node, or add a worker.")},
         {{},
             R"(violates PodSecurity)",
             QT_TRANSLATE_NOOP(
                 "castello::Diagnosis", "Pod Security forbids these pods in their namespace."),
             QT_TRANSLATE_NOOP("castello::Diagnosis",
-                "Let them ask for less, or make the namespace privileged (privileged: true in a "
-                "chart).")},
+                "Reduce the privileges that the pods request, or make the namespace privileged "
+                "(privileged: true in a chart).")},
         {{},
             R"(\[AuthenticationFailed|\[GitOperationFailed\].*(authenticat|knownhosts))",
             QT_TRANSLATE_NOOP("castello::Diagnosis",
-                "The Git server refuses the cluster's key, or shows another key of its own."),
+                "The Git server rejects the cluster's deploy key, or presents an unexpected host "
+                "key."),
             QT_TRANSLATE_NOOP("castello::Diagnosis",
                 "Register the cluster's deploy key at the repository, then deploy. This command "
                 "prints the key"),
@@ -237,21 +242,21 @@ const QList<FailureSignature> &workloadSignatures()
         {{},
             R"(\[GitOperationFailed)",
             QT_TRANSLATE_NOOP("castello::Diagnosis",
-                "The cluster does not reach the Git repository or its branch."),
+                "The cluster cannot reach the Git repository or its branch."),
             QT_TRANSLATE_NOOP("castello::Diagnosis",
-                "See that the Git server is up, and that the machines' DNS and gateway lead "
-                "there.")},
+                "Check that the Git server is up, and that the machines can reach it with their "
+                "DNS and gateway settings.")},
         {{},
             R"(\[(BuildFailed|ArtifactFailed|ReconciliationFailed))",
-            QT_TRANSLATE_NOOP("castello::Diagnosis", "What is in Git cannot be applied."),
+            QT_TRANSLATE_NOOP("castello::Diagnosis", "The manifests in Git cannot be applied."),
             QT_TRANSLATE_NOOP("castello::Diagnosis",
                 "Fix the file that the message names, or revert the last commit. This command "
                 "checks the repository"),
             Suggestion::FluxDoctor},
         {{},
             R"(\[(HealthCheckFailed|InstallFailed|UpgradeFailed|RollbackSucceeded|RetriesExceeded))",
-            QT_TRANSLATE_NOOP(
-                "castello::Diagnosis", "What Flux applied did not become ready in time."),
+            QT_TRANSLATE_NOOP("castello::Diagnosis",
+                "The resources that Flux applied did not become ready in time."),
             QT_TRANSLATE_NOOP(
                 "castello::Diagnosis", "Fix the workload that the message names, then reconcile"),
             Suggestion::FluxReconcile},

@@ -41,10 +41,8 @@ Result<void> checkQuorum(const PlanDraft &draft)
         const QString name = recordedName(draft, machine);
         if (!draft.world.isBootstrapped) {
             return failure(ErrorCode::Conflict,
-                Text::tr(
-                    "etcd does not answer, so that control plane %1 cannot leave it; start the "
-                    "control planes first, "
-                    "or destroy the castle")
+                Text::tr("etcd does not respond, so control plane %1 cannot be removed from it; "
+                         "start the control planes first, or destroy the cluster")
                     .arg(name));
         }
         if (!draft.isEtcdMember(machine)) {
@@ -52,8 +50,8 @@ Result<void> checkQuorum(const PlanDraft &draft)
         }
         if (members == 1) {
             return failure(ErrorCode::Conflict,
-                Text::tr("%1 is the last member of etcd: without it the cluster is lost. Keep it, "
-                         "deploy so that others join it, and take it away then")
+                Text::tr("%1 is the last member of etcd: without it the cluster is lost. Keep it "
+                         "and deploy so that other control planes join etcd, then remove it")
                     .arg(name));
         }
         const bool canAgree = answering > members / 2;
@@ -62,9 +60,8 @@ Result<void> checkQuorum(const PlanDraft &draft)
         if (!canAgree || answering < 1 || answering <= members / 2) {
             return failure(ErrorCode::Conflict,
                 Text::tr(
-                    "without control plane %1 only %2 of %3 etcd members would answer, which is no "
-                    "majority; bring the "
-                    "other control planes up first, or destroy the castle")
+                    "without control plane %1, only %2 of %3 etcd members would respond, which is "
+                    "not a quorum; start the other control planes first, or destroy the cluster")
                     .arg(name)
                     .arg(answering)
                     .arg(members));
@@ -88,8 +85,8 @@ StepId addDeadEtcdMembers(PlanDraft &draft)
         step.locks = {u"etcd"_s};
         previous = draft.add(std::move(step), {previous});
         draft.plan.notes.append(
-            Text::tr("%1 has no machine any more and is taken out of etcd, where it would count as "
-                     "a member that is down")
+            Text::tr("the etcd member %1 no longer has a machine and is removed from etcd, where "
+                     "it would count as a failed member")
                 .arg(name));
     }
     return previous;
@@ -117,10 +114,11 @@ void addEtcdSnapshot(PlanDraft &draft)
 Note lostMajorityNote(const QString &holder, const CommandScope &scope)
 {
     return {
-        Text::tr("no majority of etcd's members answers, and %1 has the cluster's data, so no new "
-                 "cluster is bootstrapped. If the other control planes still exist, start them")
+        Text::tr("too few etcd members respond for a quorum, and %1 has the cluster's data, so no "
+                 "new cluster is bootstrapped. If the other control planes still exist, start them")
             .arg(holder),
-        {Text::tr("If they are lost for good, recover etcd from that data"),
+        {Text::tr("If the other control planes are lost for good, recover etcd from the remaining "
+                  "one's data"),
             SuggestedCommand {Suggestion::Recover, scope}}};
 }
 

@@ -87,14 +87,15 @@ void addReasonsOfRelease(PlanDraft &draft)
     const bool isOutgrown
         = std::ranges::any_of(seen.kustomizations, &ObservedKustomization::isOutgrown);
     if (isOutgrown && !seen.isPushed) {
-        draft.plan.notes.append(Text::tr(
-            "files change so that Longhorn and Cilium stay when somebody takes their lines "
-            "out of Git: from now on only a plan removes them. That restarts nothing"));
+        draft.plan.notes.append(
+            Text::tr("files in Git change so that Longhorn and Cilium stay installed if somebody "
+                     "deletes their entries from Git: from now on only a Castello plan removes "
+                     "them. Nothing restarts"));
     }
     if (isOutgrown && !seen.isPushed && draft.castle.cluster.cni == Cni::Cilium) {
         draft.plan.notes.append(
-            Text::tr("the control planes' configs change so that what installs Cilium there never "
-                     "removes one that has run. That restarts nothing"));
+            Text::tr("the control planes' configs change so that their Cilium installer never "
+                     "removes a Cilium installation that has already run. Nothing restarts"));
     }
 }
 
@@ -102,13 +103,14 @@ void addVersionsOfGit(PlanDraft &draft)
 {
     const ObservedGitOps &seen = *draft.world.gitOps;
     for (const VersionChange &change : seen.takenVersions) {
-        draft.plan.notes.append(Text::tr(
-            "%1 went from %2 to %3 in the workloads repository; the castle's file takes that over")
+        draft.plan.notes.append(Text::tr("%1 changed from %2 to %3 in the workloads repository; "
+                                         "the new version is copied into the castle file")
                 .arg(change.key, change.before, change.after));
     }
     for (const VersionChange &change : seen.overruledVersions) {
-        draft.plan.notes.append(Text::tr("%1 was changed in the workloads repository, to %2, and "
-                                         "in the castle; the castle's %3 replaces it")
+        draft.plan.notes.append(
+            Text::tr("%1 was changed both in the workloads repository (to %2) and in the castle "
+                     "file (to %3); the version in the castle file is used")
                 .arg(change.key, change.before, change.after));
     }
 }
@@ -122,8 +124,8 @@ void addReasonOfLabels(PlanDraft &draft)
           });
     if (getsLabels && draft.castle.components.longhorn) {
         draft.plan.notes.append(Text::tr(
-            "machines that are to hold data get the label %1, and on others Longhorn makes "
-            "no disks any more. Those that it has stay in use, and nothing restarts")
+            "machines that store data get the label %1, and Longhorn no longer creates disks on "
+            "other machines. Existing Longhorn disks stay in use, and nothing restarts")
                 .arg(kStorageLabel));
     }
 }
@@ -137,8 +139,8 @@ Result<void> requireKeptVolumes(const PlanDraft &draft)
         return {};
     }
     return failure(ErrorCode::Conflict,
-        Text::tr("%1 is protected, and without components.longhorn every volume that Longhorn "
-                 "keeps would be lost; put it back, or set metadata.protected to false")
+        Text::tr("%1 is protected, and removing components.longhorn would delete every Longhorn "
+                 "volume; restore components.longhorn, or set metadata.protected to false")
             .arg(draft.castle.name),
         longhorn->volumes);
 }
@@ -219,12 +221,12 @@ void addKeeping(PlanDraft &draft)
         draft.addOrder(taken, secrets);
     }
     if (!draft.world.areSecretsShared) {
-        draft.plan.notes.append(Text::tr(
-            "the castle has other operators than its secrets were encrypted for: they are "
-            "encrypted anew, for %n operator(s). Whoever left still knows them, from Git's "
-            "history as well",
-            nullptr,
-            int(draft.castle.secrets.operators.size())));
+        draft.plan.notes.append(
+            Text::tr("the castle's list of operators has changed, so its secrets are re-encrypted "
+                     "for %n operator(s). Removed operators still know the secrets, and can read "
+                     "them in the Git history",
+                nullptr,
+                int(draft.castle.secrets.operators.size())));
     }
 }
 
@@ -239,9 +241,8 @@ void addGitOpsNotes(PlanDraft &draft)
         draft.plan.notes.append(seen.trouble);
     }
     if (removesLonghorn(draft)) {
-        draft.plan.notes.append(
-            Text::tr("the castle has no Longhorn any more: it is uninstalled, and what it keeps is "
-                     "lost: %1")
+        draft.plan.notes.append(Text::tr(
+            "Longhorn was removed from the castle: it is uninstalled, and its volumes are lost: %1")
                 .arg(unwantedLonghorn(draft)->volumes));
     }
     if (const QStringList taken = partsTakenOut(draft); !taken.isEmpty()) {
@@ -263,8 +264,8 @@ void addGitOpsNotes(PlanDraft &draft)
     }
     if (!seen.keptByHand.isEmpty()) {
         draft.plan.notes.append(
-            Text::tr("somebody changed these files of the workloads repository where the castle "
-                     "would change them too; they stay as they are: %1")
+            Text::tr("these files in the workloads repository have manual edits that conflict with "
+                     "Castello's changes, so they are left unchanged: %1")
                 .arg(seen.keptByHand.join(", "_L1)));
     }
 }

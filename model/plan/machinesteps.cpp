@@ -125,7 +125,7 @@ MachineChange changeOf(const PlanDraft &draft, const Machine &machine)
         change = deletionOf(draft,
             machine.id,
             QCoreApplication::translate(
-                "castello::Planner", "etcd knows its members by their addresses"));
+                "castello::Planner", "an etcd member cannot change its address"));
         change.action = Action::Replace;
         change.attributes = differences;
         return change;
@@ -135,8 +135,8 @@ MachineChange changeOf(const PlanDraft &draft, const Machine &machine)
         change.attributes
             = draft.plannerOf(draft.places.value(machine.id).host).attributesOf(draft, machine);
         if (vm != nullptr && draft.has(stepId(StepKind::StopVm, machine.name))) {
-            change.reason
-                = Text::tr("its VM exists without a machine config; it is stopped and changed");
+            change.reason = Text::tr("the machine's VM exists without a machine config; the VM is "
+                                     "stopped and its settings are changed");
         }
         return change;
     }
@@ -144,7 +144,8 @@ MachineChange changeOf(const PlanDraft &draft, const Machine &machine)
     change.attributes = upgradesOf(draft, machine) + differences;
     if ((vm->isRunning && disruptionOf(found) == Disruption::Restart) || needsImage(draft, machine)
         || std::ranges::contains(change.attributes, u"talos"_s, &AttributeChange::attribute)) {
-        change.reason = QCoreApplication::translate("castello::Planner", "is restarted");
+        change.reason
+            = QCoreApplication::translate("castello::Planner", "the machine is restarted");
     }
     const ObservedMachine seen = draft.world.machines.value(machine.id);
     if (seen.isReady && draft.has(stepId(StepKind::EjectIso, machine.name))) {
@@ -152,7 +153,8 @@ MachineChange changeOf(const PlanDraft &draft, const Machine &machine)
     }
     if (!seen.missingExtensions.isEmpty()) {
         change.attributes.append({u"extensions"_s, {}, seen.missingExtensions.join(", "_L1)});
-        change.reason = QCoreApplication::translate("castello::Planner", "is restarted");
+        change.reason
+            = QCoreApplication::translate("castello::Planner", "the machine is restarted");
     }
     if (seen.isCordonedByUs) {
         change.attributes.append({u"cordoned"_s, u"true"_s, u"false"_s});
@@ -175,14 +177,15 @@ void addReadinessNotes(PlanDraft &draft)
         }
     }
     if (!names.isEmpty()) {
-        draft.plan.notes.append(Text::tr(
-            "not Ready at this moment: %1. If that lasts, a deploy says what Talos knows of it")
+        draft.plan.notes.append(
+            Text::tr("these machines are currently not Ready: %1. If this persists, a deploy shows "
+                     "what Talos reports about the cause")
                 .arg(names.join(u", ")));
     }
     if (draft.castle.cluster.cni == Cni::None && !draft.world.isBootstrapped) {
         draft.plan.notes.append(
-            Text::tr("with “cni: none” the deploy stops where the pod network is due, unless a "
-                     "patch brings one; with “cni: cilium” Castello installs it"));
+            Text::tr("with “cni: none”, the deploy stops when it needs the pod network, unless a "
+                     "patch installs a CNI; with “cni: cilium”, Castello installs the CNI"));
     }
 }
 

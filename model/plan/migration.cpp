@@ -35,8 +35,8 @@ void addFailureDomainNotes(PlanDraft &draft, const Machine &machine)
         return other.role == MachineRole::ControlPlane && isNeighbour(other.name);
     });
     if (machine.role == MachineRole::ControlPlane && together > 1 && 2 * together >= members) {
-        draft.plan.notes.append(Text::tr("with %1, the host %2 runs %3 of %4 etcd members; the "
-                                         "cluster loses its quorum if that host fails")
+        draft.plan.notes.append(Text::tr("after %1 migrates, the host %2 runs %3 of %4 etcd "
+                                         "members; the cluster loses its quorum if that host fails")
                 .arg(machine.name, machine.host.host)
                 .arg(together)
                 .arg(members));
@@ -51,7 +51,7 @@ void addFailureDomainNotes(PlanDraft &draft, const Machine &machine)
     }
     if (!volumes.isEmpty()) {
         draft.plan.notes.append(
-            Text::tr("with %1, the host %2 holds all replicas of these volumes: %3")
+            Text::tr("after %1 migrates, the host %2 holds all replicas of these volumes: %3")
                 .arg(machine.name, machine.host.host, volumes.join(u", ")));
     }
 }
@@ -62,8 +62,8 @@ Result<QString> ProviderPlanner::judgeMigration(
     const PlanDraft &draft, const Machine &, const ObservedVm &vm) const
 {
     return failure(ErrorCode::Conflict,
-        Text::tr(
-            "%1 cannot migrate machines; add a machine at the new place and remove the old one")
+        Text::tr("%1 cannot migrate machines; add a machine at the new location and remove the old "
+                 "machine")
             .arg(kindAt(draft.castle, vm.host).title));
 }
 
@@ -114,14 +114,15 @@ void addMigrationNotes(PlanDraft &draft)
         const ObservedVm &vm = *draft.findVm(machine.id);
         const QString reason = *draft.plannerOf(vm.host).judgeMigration(draft, machine, vm);
         if (vm.isRunning && !reason.isEmpty()) {
-            draft.plan.notes.append(Text::tr(
-                "%1 cannot migrate live, because %2. It is shut down until it has arrived on %3")
+            draft.plan.notes.append(Text::tr("%1 cannot be live-migrated, because %2. It is shut "
+                                             "down until the migration to %3 has finished")
                     .arg(machine.name, reason, machine.host.host));
         } else {
             const bool isLive = vm.isRunning
                 && disruptionOf(differencesOf(draft, machine)) == Disruption::InPlace;
-            draft.plan.notes.append((isLive ? Text::tr("%1 migrates live to %2 and keeps running")
-                                            : Text::tr("%1 migrates to %2 while it is off"))
+            draft.plan.notes.append(
+                (isLive ? Text::tr("%1 is live-migrated to %2 and keeps running")
+                        : Text::tr("%1 migrates to %2 while it is off"))
                     .arg(machine.name, machine.host.host));
         }
         addFailureDomainNotes(draft, machine);

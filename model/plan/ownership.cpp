@@ -72,50 +72,51 @@ bool isUnfinished(const Candidate &candidate)
 QString objection(const Candidate &candidate)
 {
     if (!candidate.vm->trouble.isEmpty()) {
-        return Text::tr("it could not be read (%1)").arg(candidate.vm->trouble);
+        return Text::tr("the VM could not be read (%1)").arg(candidate.vm->trouble);
     }
     if (candidate.hasHiddenTwin) {
-        return Text::tr(
-            "another VM of its name could not be read, and may be the same machine; see "
-            "that its host answers");
+        return Text::tr("another VM with the same name could not be read, and may be the same "
+                        "machine; check that the other VM's host responds");
     }
     if (!candidate.claim && candidate.hasTag) {
-        return Text::tr(
-            "it has the castle's ownership tag, but its description lacks the ownership line");
+        return Text::tr("the VM has the castle's ownership tag, but its description lacks the "
+                        "ownership line that Castello writes");
     }
     if (!candidate.claim) {
-        return Text::tr(
-            "it has the SMBIOS UUID of one of the castle's machines, but no ownership tag or line");
+        return Text::tr("the VM has the SMBIOS UUID of one of the castle's machines, but no "
+                        "ownership tag, and no ownership line in its description");
     }
     if (candidate.twin != nullptr) {
-        return Text::tr("VM %1 has the same SMBIOS UUID, as a restored backup does; delete one of "
-                        "the two")
+        return Text::tr("VM %1 has the same SMBIOS UUID, which happens when a backup is restored; "
+                        "delete one of the two VMs")
             .arg(candidate.twin->id);
     }
     if (candidate.claim->clone && !candidate.vm->isOwnClone) {
-        return Text::tr("a deploy cloned it and was interrupted, and the journal that knows it is "
-                        "not on this computer; deploy there again, or delete it");
+        return Text::tr(
+            "the VM was cloned by an interrupted deploy whose journal is not on this computer; "
+            "deploy again from the computer that has the journal, or delete the VM");
     }
     if (candidate.claim->clone) {
-        return Text::tr("a deploy cloned it and was interrupted, and since then it was used or "
-                        "copied; delete the copy, or all of them");
+        return Text::tr("the VM was cloned by an interrupted deploy, and has since been used or "
+                        "copied; delete the copy, or the VM and all its copies");
     }
     if (!candidate.identityAgrees()
         && candidate.vm->description.isEmpty()) { // its claim is in its tags
-        return Text::tr("it has the tags of one of our machines and no deploy made it, as with a "
-                        "copy made by hand; remove these tags, and it is yours");
+        return Text::tr(
+            "the VM has the ownership tags of one of the castle's machines, but no deploy created "
+            "it, as with a manual copy; to keep the VM for yourself, remove these tags");
     }
     if (!candidate.identityAgrees()) {
-        return Text::tr(
-            "its SMBIOS UUID is not the one in its description, as with a clone made by hand; "
-            "remove our line from its description and our tag, and it is yours");
+        return Text::tr("the VM's SMBIOS UUID differs from the one in its description, as with a "
+                        "manual clone; to keep the VM for yourself, remove the ownership tag and "
+                        "the ownership line in its description");
     }
     if (!candidate.hasTag) {
-        return Text::tr("its ownership tag was removed. To keep the VM for yourself, also remove "
-                        "the ownership line from its description");
+        return Text::tr("the VM's ownership tag was removed. To keep the VM for yourself, also "
+                        "remove the ownership line from its description");
     }
     if (candidate.vm->isTemplate) {
-        return Text::tr("it was made a template");
+        return Text::tr("the VM was converted to a template");
     }
     return {};
 }
@@ -177,7 +178,7 @@ Remedy adoptionRemedy(const DisputedVm &disputed, const CommandScope &scope)
     }
     const QString machine
         = disputed.vm.claim ? disputed.vm.claim->machineName : QStringLiteral("MACHINE");
-    return {Text::tr("If it is a machine of this castle, adopt it"),
+    return {Text::tr("If the VM is a machine of this castle, adopt it so that Castello manages it"),
         SuggestedCommand {Suggestion::Adopt, scope, {machine, disputed.vm.id}}};
 }
 

@@ -20,7 +20,7 @@ namespace {
 std::unexpected<Error> mistake(const QString &detail)
 {
     return failure(ErrorCode::Unexpected,
-        QCoreApplication::translate("castello::Plan", "the plan is damaged; make it again"),
+        QCoreApplication::translate("castello::Plan", "the plan is damaged; create a new plan"),
         detail);
 }
 
@@ -67,13 +67,13 @@ Result<void> checkPlan(const Plan &plan)
                 continue;
             }
             return mistake(plan.findStep(before) == nullptr
-                    ? u"step “%1” waits for “%2”, which is not there"_s.arg(step.id, before)
-                    : u"step “%1” comes before “%2”, which it waits for"_s.arg(step.id, before));
+                    ? u"step “%1” depends on the missing step “%2”"_s.arg(step.id, before)
+                    : u"step “%1” comes before “%2”, which it depends on"_s.arg(step.id, before));
         }
         const qsizetype others = seen.size();
         seen.insert(step.id);
         if (step.id.isEmpty() || seen.size() == others) {
-            return mistake(u"step “%1” is there twice"_s.arg(step.id));
+            return mistake(u"step “%1” appears twice"_s.arg(step.id));
         }
     }
     return {};
@@ -109,7 +109,7 @@ QString title(const Step &step)
 {
     const auto text = [&step] {
         if (step.kind == StepKind::EnsureImage && step.image == ImagePath::Iso) {
-            return Text::tr("Put the ISO on %1");
+            return Text::tr("Copy the Talos ISO to %1");
         }
         if (step.kind == StepKind::CreateVm && !step.original.isEmpty()) {
             return Text::tr("Clone VM %1 from template %2").arg(u"%1"_s, step.original);
@@ -133,21 +133,25 @@ QString toText(const VolumeChange &change)
     switch (change.fate) {
     case VolumeChange::Fate::BackedUp:
         if (!change.name.contains(u'/')) {
-            return Text::tr("%1, is backed up first; it has no claim, and is not restored")
+            return Text::tr(
+                "%1, the volume is backed up first; it has no PVC, so it will not be restored")
                 .arg(size);
         }
-        return time.isEmpty() ? Text::tr("%1, is backed up first; no backup so far").arg(size)
-                              : Text::tr("%1, is backed up first; last backup %2").arg(size, time);
+        return time.isEmpty()
+            ? Text::tr("%1, the volume is backed up first; no backup so far").arg(size)
+            : Text::tr("%1, the volume is backed up first; last backup %2").arg(size, time);
     case VolumeChange::Fate::Restored:
         return time.isEmpty()
-            ? Text::tr("%1, is restored from its newest backup").arg(size)
-            : Text::tr("%1, is restored from its backup of %2, or a newer one").arg(size, time);
+            ? Text::tr("%1, the volume is restored from its newest backup").arg(size)
+            : Text::tr("%1, the volume is restored from its backup of %2, or a newer one")
+                  .arg(size, time);
     case VolumeChange::Fate::LeftAtBackup:
-        return Text::tr("%1, backed up %2; what was written since is lost").arg(size, time);
+        return Text::tr("%1, the volume was last backed up %2; data written since then is lost")
+            .arg(size, time);
     case VolumeChange::Fate::Lost:
         break;
     }
-    return Text::tr("%1, has no backup and is lost").arg(size);
+    return Text::tr("%1, the volume has no backup and is lost").arg(size);
 }
 
 bool Plan::hasChanges() const

@@ -113,7 +113,7 @@ public:
     {
         const qint64 value = take(key, QJsonValue::Double).toInteger(-1);
         if (value < 0) {
-            complain(u"“%1” is no whole number"_s.arg(key));
+            complain(u"“%1” is not an integer"_s.arg(key));
         }
         return value;
     }
@@ -123,7 +123,7 @@ public:
         const QString value = text(key);
         const auto parsed = QUuid::fromString(value);
         if (parsed.isNull() || uuidText(parsed) != value) {
-            complain(u"“%1” is no UUID"_s.arg(key));
+            complain(u"“%1” is not a UUID"_s.arg(key));
         }
         return parsed;
     }
@@ -135,7 +135,7 @@ public:
         QStringList values;
         for (const QJsonValue &value : list(key)) {
             if (!value.isString()) {
-                complain(u"“%1” holds something that is no text"_s.arg(key));
+                complain(u"“%1” contains a value that is not a string"_s.arg(key));
             }
             values.append(value.toString());
         }
@@ -175,7 +175,7 @@ public:
     void finish()
     {
         if (!m_object.isEmpty()) {
-            complain(u"“%1” is not known"_s.arg(m_object.begin().key()));
+            complain(u"the key “%1” is unknown"_s.arg(m_object.begin().key()));
         }
     }
 
@@ -184,7 +184,7 @@ private:
     {
         const QJsonValue value = m_object.take(key);
         if (value.type() != type) {
-            complain(u"“%1” is missing or of another type"_s.arg(key));
+            complain(u"“%1” is missing or has the wrong type"_s.arg(key));
         }
         return value;
     }
@@ -375,7 +375,7 @@ Result<Plan> planFromJson(const QByteArray &json)
     if (!fault.isEmpty()) {
         return failure(ErrorCode::InvalidInput,
             QCoreApplication::translate(
-                "castello::Plan", "this is no plan that Castello can read; make it again"),
+                "castello::Plan", "this is not a plan that Castello can read; create a new plan"),
             fault);
     }
     if (auto checked = checkPlan(plan); !checked) {

@@ -33,9 +33,8 @@ Result<void> requireControlPlane(const PlanDraft &draft)
         return {};
     }
     return failure(ErrorCode::InvalidInput,
-        Text::tr(
-            "the castle has no control plane; ask for at least one, or destroy the castle to take "
-            "everything away"));
+        Text::tr("the castle has no control plane; add at least one, or destroy the cluster to "
+                 "remove everything"));
 }
 
 // A VM that is not surely ours, but is or may be a machine that we would have to make.
@@ -48,9 +47,10 @@ Result<void> requireFreeGround(const PlanDraft &draft)
         }
         if (const auto hidden = findHiddenVm(draft, machine.name)) {
             QStringList sentences {
-                Text::tr("VM %1 on %2 could not be read and may be %3, which would be made a "
-                         "second time; see that its host answers, and try again. If the host is "
-                         "lost for good, take its machines out of the castle (absent: true)")
+                Text::tr(
+                    "VM %1 on %2 could not be read and may be the machine %3, which would then be "
+                    "created twice; check that its host responds, and try again. If the host is "
+                    "permanently lost, remove its machines from the castle (absent: true)")
                     .arg(hidden->id, hidden->host.toString(), machine.name),
                 kindAt(draft.castle, hidden->host).words().lostHost};
             sentences.removeAll(QString());
@@ -64,9 +64,9 @@ Result<void> requireFreeGround(const PlanDraft &draft)
             const bool isOwn = own != nullptr && vm == *own;
             if (!isOwn && (isClaimed || vm.identity() == machine.id.uuid)) {
                 return failure(ErrorCode::Conflict,
-                    Text::tr("VM %1 may be %2, but is not surely ours, so that neither is touched; "
-                             "settle what the note says "
-                             "about it, or remove it")
+                    Text::tr("VM %1 may be the machine %2, but Castello cannot confirm that it "
+                             "belongs to this castle, so neither is changed; resolve the problem "
+                             "reported for this VM, or remove the VM")
                         .arg(vm.id)
                         .arg(machine.name),
                     disputeAbout(draft, vm));
@@ -83,8 +83,8 @@ Result<void> requireUniqueNames(const PlanDraft &draft)
     for (const Machine &machine : draft.wanted) {
         if (names.contains(machine.name)) {
             return failure(ErrorCode::Conflict,
-                Text::tr("a machine that was made under another name of its group is called %1 "
-                         "already; rename the group that is to have the new one")
+                Text::tr("the name %1 is already used by a machine that was created before its "
+                         "group was renamed; rename the group of the new machine")
                     .arg(machine.name));
         }
         names.insert(machine.name);
@@ -130,7 +130,8 @@ void addMachineChanges(PlanDraft &draft)
         draft.plan.machines.append(changeOf(draft, machine));
     }
     for (const MachineId &machine : draft.unwanted()) {
-        draft.plan.machines.append(deletionOf(draft, machine, Text::tr("removed from the castle")));
+        draft.plan.machines.append(
+            deletionOf(draft, machine, Text::tr("the machine was removed from the castle")));
     }
 }
 

@@ -38,13 +38,14 @@ Result<void> requireNameOfVms(const Castle &castle, const Ownership &ownership)
     if (const auto &replica = castle.replica; replica && other.startsWith(replica->origin + u'-')
         && !other.endsWith(u'-' + replica->provider)) {
         return failure(ErrorCode::Conflict,
-            Text::tr("the castle lives at this cloud as %1, after the key that its provider had; "
-                     "call providers.%2 “%3” again, or destroy it under that key first")
+            Text::tr("the cluster is deployed on this cloud as %1, a name based on the provider's "
+                     "previous key; rename providers.%2 back to “%3”, or destroy the cluster under "
+                     "that key first")
                 .arg(other, replica->provider, other.sliced(replica->origin.size() + 1)));
     }
     return failure(ErrorCode::Conflict,
-        Text::tr("the VMs of this castle carry the name “%1”, but its file says “%2”; write the "
-                 "old name again, or give the castle an id of its own")
+        Text::tr("the VMs with this castle ID belong to a castle named “%1”, but the castle file "
+                 "says “%2”; restore the old name, or give this castle its own ID (metadata.id)")
             .arg(other, castle.name));
 }
 
@@ -86,16 +87,16 @@ void addOwnershipNotes(PlanDraft &draft)
     for (const auto *list : {&draft.ownership.ours, &draft.ownership.unfinished}) {
         for (const ObservedVm &vm : *list) {
             if (!vm.lock.isEmpty() && vm.lock != u"migrate") { // that is waited for
-                notes.append(
-                    Text::tr("VM %1 is locked by its host (%2); what is to be done to it fails "
-                             "until that ends")
+                notes.append(Text::tr("VM %1 is locked by its host (%2); operations on it fail "
+                                      "until the lock is released")
                         .arg(named(vm), vm.lock));
             }
         }
     }
     if (draft.plan.purpose == Plan::Purpose::Destroy) {
         for (const ObservedVm &vm : std::as_const(draft.ownership.foreign)) {
-            notes.append(Text::tr("VM %1 is not ours and stays").arg(named(vm)));
+            notes.append(
+                Text::tr("VM %1 does not belong to this castle and is kept").arg(named(vm)));
         }
     }
 }
@@ -105,8 +106,8 @@ void addPlacementNotes(PlanDraft &draft)
     for (const Machine &machine : std::as_const(draft.wanted)) {
         const VmRef place = draft.places.value(machine.id);
         if (place.host != machine.host && !migrationOf(draft, machine)) {
-            draft.plan.notes.append(Text::tr(
-                "%1 is on %2, the castle says %3; it stays where it is until you migrate it")
+            draft.plan.notes.append(Text::tr("%1 is on %2, but the castle file specifies %3; it "
+                                             "stays where it is until you migrate it")
                     .arg(machine.name, place.host.toString(), machine.host.toString()));
         }
     }
@@ -124,7 +125,7 @@ void addMachineNotes(PlanDraft &draft)
     }
     for (const auto &[group, names] : renamed.asKeyValueRange()) {
         draft.plan.notes.append(
-            Text::tr("machines of %1 keep the names that they were made with: %2")
+            Text::tr("the machines of the group %1 keep the names that they were created with: %2")
                 .arg(group, names.join(", "_L1)));
     }
 }

@@ -36,14 +36,16 @@ QString machinesSentence(const Plan &plan)
         {sum.create > 0 ? Text::tr("%n to create", "machines", sum.create) : QString(),
             sum.change > 0 ? Text::tr("%n to change", "machines", sum.change) : QString(),
             sum.destroy > 0 ? Text::tr("%n to destroy", "machines", sum.destroy) : QString()},
-        isUnfinished ? Text::tr("none is created or destroyed; those that exist are brought up")
-                     : Text::tr("no change"));
+        isUnfinished
+            ? Text::tr("no machine is created or destroyed; the existing machines are brought up")
+            : Text::tr("no change"));
 }
 
 QString servicesSentence(const Plan &plan)
 {
     if (plan.purpose == Plan::Purpose::Destroy) {
-        return Text::tr("Services: %1.").arg(Text::tr("all stop with the machines"));
+        return Text::tr("Services: %1.")
+            .arg(Text::tr("all services stop when the machines are destroyed"));
     }
     QStringList parts;
     for (const Step &step : plan.steps) {
@@ -60,9 +62,8 @@ QString servicesSentence(const Plan &plan)
             parts.isEmpty() ? QString() : Text::tr("Flux reconciles %1").arg(parts.join(", "_L1)),
             hasStepOf(plan, StepKind::RemoveLonghorn) ? Text::tr("Longhorn is uninstalled")
                                                       : QString(),
-            deletesFiles(plan) ? Text::tr("what is deleted in Git is pruned") : QString()},
-        plan.files.isEmpty() ? Text::tr("no change")
-                             : Text::tr("Flux applies what changes in Git"));
+            deletesFiles(plan) ? Text::tr("resources deleted from Git are pruned") : QString()},
+        plan.files.isEmpty() ? Text::tr("no change") : Text::tr("Flux applies the changes in Git"));
 }
 
 QString gitSentence(const Plan &plan, const Castle &castle)
@@ -75,10 +76,10 @@ QString gitSentence(const Plan &plan, const Castle &castle)
                               : Text::tr("%n file(s) change in the workloads repository",
                                     nullptr,
                                     int(plan.files.size())),
-            hasStepOf(plan, StepKind::RenewTofu) ? Text::tr("the OpenTofu project is renewed")
+            hasStepOf(plan, StepKind::RenewTofu) ? Text::tr("the OpenTofu project is updated")
                                                  : QString(),
-            keeps ? Text::tr(
-                        "the infrastructure repository gets the castle's files, secrets encrypted")
+            keeps ? Text::tr("the castle's files are pushed to the infrastructure repository, with "
+                             "the secrets encrypted")
                   : QString()},
         Text::tr("no change"));
 }
@@ -90,13 +91,13 @@ QString dataSentence(const Plan &plan)
     const auto count = [&plan](VolumeChange::Fate fate) {
         return int(std::ranges::count(plan.volumes, fate, &VolumeChange::fate));
     };
-    return sentenceOf(Text::tr("Data: %1."),
+    return sentenceOf(Text::tr("Disks and volumes: %1."),
         {count(BackedUp) > 0 ? Text::tr("%n volume(s) to back up first", nullptr, count(BackedUp))
                              : QString(),
             count(Restored) > 0 ? Text::tr("%n volume(s) to restore", nullptr, count(Restored))
                                 : QString(),
             count(LeftAtBackup) > 0
-                ? Text::tr("%n volume(s) left at an earlier backup", nullptr, count(LeftAtBackup))
+                ? Text::tr("%n volume(s) with only an older backup", nullptr, count(LeftAtBackup))
                 : QString(),
             count(Lost) > 0 ? Text::tr("%n volume(s) lost", nullptr, count(Lost)) : QString(),
             machines > 0
@@ -104,7 +105,7 @@ QString dataSentence(const Plan &plan)
                 : QString(),
             hasStepOf(plan, StepKind::RemoveLonghorn) ? Text::tr("every Longhorn volume is deleted")
                                                       : QString(),
-            deletesFiles(plan) ? Text::tr("a chart that is removed may delete its claims")
+            deletesFiles(plan) ? Text::tr("a chart that is removed may delete its PVCs")
                                : QString()},
         Text::tr("no disk or volume is deleted"));
 }

@@ -58,7 +58,7 @@ StepId addWorkerRemoval(PlanDraft &draft, const MachineId &machine, const QList<
             last = addRemoval(draft, StepKind::CordonAndDrain, machine, last, {u"drain"_s});
         } else {
             draft.plan.notes.append(
-                Text::tr("%1 does not answer, so it goes without being drained").arg(name));
+                Text::tr("%1 does not respond, so it is removed without being drained").arg(name));
         }
         last = addRemoval(draft, StepKind::DeleteKubernetesNode, machine, last, {});
     }
@@ -229,7 +229,7 @@ void addLeftoverKubernetesNodes(PlanDraft &draft)
         if (!draft.has(step.id)) {
             draft.add(std::move(step), {stepId(StepKind::AwaitKubernetes, draft.castle.name)});
             draft.plan.notes.append(
-                Text::tr("Kubernetes node %1 has no machine any more and is deleted").arg(name));
+                Text::tr("Kubernetes node %1 no longer has a machine and is deleted").arg(name));
         }
     }
 }

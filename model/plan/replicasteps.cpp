@@ -159,13 +159,14 @@ void addVolumeLosses(PlanDraft &draft)
         const QString machines = volume.holders().join(", "_L1);
         if (!machines.isEmpty() && holdersOf(draft, volume).isEmpty()) {
             draft.plan.notes.append(
-                {Text::tr("the data of %1 is only on %2, for which no VM was found")
+                {Text::tr("the data of volume %1 is only on %2, for which no VM was found")
                         .arg(volume.name, machines),
-                    {Text::tr("If that VM is lost, delete the PVC or restore it from a backup"),
+                    {Text::tr("If the VM with the volume's data is lost, delete the PVC or restore "
+                              "it from a backup"),
                         SuggestedCommand {Suggestion::Restore, draft.world.scope, {volume.name}}}});
         } else if (isEndangered(draft, volume) && canBeCopied(draft, volume)) {
-            draft.plan.notes.append(
-                Text::tr("the data of %1 is only on %2; it is copied to another machine first")
+            draft.plan.notes.append(Text::tr(
+                "the data of volume %1 is only on %2; it is copied to another machine first")
                     .arg(volume.name, machines));
         } else if (isEndangered(draft, volume)) {
             using enum VolumeChange::Fate;
@@ -173,10 +174,10 @@ void addVolumeLosses(PlanDraft &draft)
                 volume.bytes,
                 volume.backedUpAt.isValid() ? LeftAtBackup : Lost,
                 volume.backedUpAt});
-            draft.plan.notes.append(Text::tr(
-                "%1 loses its last replica with %2. It cannot be copied, because that machine "
-                "does not answer, no other machine has a Longhorn disk, or the volume is "
-                "strict-local")
+            draft.plan.notes.append(
+                Text::tr("%1 loses its last replica, which is on %2. The replica cannot be copied, "
+                         "because that machine does not respond, no other machine has a Longhorn "
+                         "disk, or the volume is strict-local")
                     .arg(volume.name, machines));
         }
     }
@@ -234,9 +235,10 @@ void addReplicaCleanup(PlanDraft &draft)
         return step.kind == StepKind::MoveReplicas || step.kind == StepKind::AwaitReplicas;
     };
     if (draft.world.replicas.isUnknown && std::ranges::any_of(draft.plan.steps, asksLonghorn)) {
-        draft.plan.notes.append(Text::tr(
-            "Longhorn could not be asked which volumes have replicas on these machines. The "
-            "deploy asks again, and stops before it would destroy a volume's last replica"));
+        draft.plan.notes.append(
+            Text::tr("Castello could not query Longhorn for the volumes that have replicas on "
+                     "these machines. The deploy checks again, and stops before it would destroy a "
+                     "volume's last replica"));
     }
 }
 

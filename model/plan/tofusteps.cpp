@@ -36,12 +36,12 @@ void addTofuNotes(PlanDraft &draft)
     changing.sort();
     if (!going.isEmpty() && draft.plan.purpose == Plan::Purpose::Deploy) {
         draft.plan.notes.append(
-            Text::tr("OpenTofu made %1, which the castle does not have: this plan destroys that. "
-                     "To keep it, give the castle the same count")
+            Text::tr("this plan destroys machines that OpenTofu created and that are not in the "
+                     "castle: %1. To keep them, set the same machine count in the castle")
                 .arg(going.join(", "_L1)));
     } else if (!going.isEmpty() || !changing.isEmpty()) {
-        draft.plan.notes.append(
-            Text::tr("OpenTofu made %1; its next plan shows what this one changes there")
+        draft.plan.notes.append(Text::tr("OpenTofu created %1; the changes that this plan makes to "
+                                         "those machines will appear in the next OpenTofu plan")
                 .arg((going + changing).join(", "_L1)));
     }
 }

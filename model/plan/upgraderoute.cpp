@@ -45,7 +45,7 @@ Result<void> requireNoAdvisory(const QString &talos, const QString &circumstance
     }
     return failure(ErrorCode::Conflict,
         product.describe(talos, found.first()) + u". "_s
-            + Text::tr("Take %1 or later.").arg(product.cureOf(found.first())));
+            + Text::tr("Use version %1 or later.").arg(product.cureOf(found.first())));
 }
 
 Result<void> requireSafeTalos(const PlanDraft &draft, const QString &version)
@@ -77,12 +77,12 @@ Result<void> requireSafeKubernetes(
         if (isAdopted(draft, machine) || draft.world.machines.value(machine.id).hasPinnedImages) {
             return failure(ErrorCode::Conflict,
                 (isAdopted(draft, machine)
-                        ? Text::tr("%1 was adopted, and its machine config is not Castello's to "
-                                   "change. Upgrade with “talosctl upgrade-k8s --to %3”, one minor "
-                                   "version at a time, or write %2 as versions.kubernetes")
-                        : Text::tr("a patch of %1 names an image of Kubernetes, which would not "
-                                   "follow to %3; take it out of the patch, or write %2 as "
-                                   "versions.kubernetes"))
+                        ? Text::tr("%1 was adopted, so Castello does not change its machine "
+                                   "config. Upgrade with “talosctl upgrade-k8s --to %3”, one minor "
+                                   "version at a time, or set versions.kubernetes to %2")
+                        : Text::tr("a patch of %1 pins a Kubernetes image, which would not be "
+                                   "upgraded to %3; remove the image from the patch, or set "
+                                   "versions.kubernetes to %2"))
                     .arg(machine.name,
                         living,
                         catalogue(Product::Kubernetes)
@@ -93,9 +93,8 @@ Result<void> requireSafeKubernetes(
         if (livingTalos(draft, machine).isEmpty()
             && !runsKubernetes(draft.castle.versions.talos, living)) {
             return failure(ErrorCode::Conflict,
-                Text::tr(
-                    "%1 would be made with Talos %2, which does not run the cluster's Kubernetes "
-                    "%3; deploy the new machine and the upgrade one after the other")
+                Text::tr("%1 would be created with Talos %2, which does not support the cluster's "
+                         "Kubernetes %3; add the machine and upgrade in two separate deploys")
                     .arg(machine.name, draft.castle.versions.talos, living));
         }
     }
@@ -125,9 +124,9 @@ Result<void> requireKnownKubernetes(const PlanDraft &draft)
         return {};
     }
     return failure(ErrorCode::Conflict,
-        Text::tr(
-            "no machine answers and their configs have changed, so nobody knows which Kubernetes "
-            "%1 must begin with; start the VMs, or deploy without the new machine first")
+        Text::tr("no machine responds and the machine configs have changed, so Castello cannot "
+                 "determine which Kubernetes version to install on %1; start the VMs, or deploy "
+                 "without the new machine first")
             .arg(born->name));
 }
 
@@ -206,8 +205,9 @@ Result<QList<UpgradeStage>> upgradeRoute(const PlanDraft &draft)
             safe = requireSafeKubernetes(draft, talos, living);
         } else {
             safe = failure(ErrorCode::Conflict,
-                Text::tr("no upgrade leads from Talos %1 with Kubernetes %2 to the castle's "
-                         "versions; write versions that go together")
+                Text::tr(
+                    "there is no upgrade path from Talos %1 with Kubernetes %2 to the versions in "
+                    "the castle file; choose Talos and Kubernetes versions that are compatible")
                     .arg(talos, kubernetes));
         }
         if (!safe) {
@@ -224,13 +224,13 @@ Error rolledBack(const QString &machine,
     const CommandScope &scope)
 {
     return {ErrorCode::Conflict,
-        Text::tr("%1 came back with Talos %3 after %2 was installed, so the upgrade stops. Write "
-                 "Talos %3 and Kubernetes %4 as the castle's versions and deploy, which ends this "
-                 "upgrade; raise them again to try once more")
+        Text::tr("%1 rebooted into Talos %3 after %2 was installed, so the upgrade stops. To end "
+                 "this upgrade, set the castle's versions to Talos %3 and Kubernetes %4 and "
+                 "deploy; to try again, raise the versions afterwards")
             .arg(machine, installed, talos, kubernetes),
         {},
         {},
-        {Text::tr("The machine's log shows why it rolled back"),
+        {Text::tr("The machine's log shows why the Talos upgrade was rolled back"),
             SuggestedCommand {Suggestion::Logs, scope, {machine}}}};
 }
 

@@ -145,12 +145,12 @@ Result<void> judgeRemovedApis(PlanDraft &draft)
             = Text::tr("%1: Kubernetes 1.%2 no longer serves %3 as %4")
                   .arg(use.place, QString::number(use.api.minor), use.api.kind, use.api.apiVersion);
         if (use.api.successor.isEmpty()) {
-            obstacles.append(Text::tr("%1; delete it").arg(fact));
+            obstacles.append(Text::tr("%1; delete the object").arg(fact));
         } else if (use.isInGit) {
-            obstacles.append(Text::tr("%1; write %2").arg(fact, use.api.successor));
+            obstacles.append(Text::tr("%1; use apiVersion %2").arg(fact, use.api.successor));
         } else {
             draft.plan.notes.append(
-                Text::tr("%1; the object stays, and whatever writes it needs %2")
+                Text::tr("%1; the object is kept, but clients that write it must use %2")
                     .arg(fact, use.api.successor));
         }
     }
@@ -158,8 +158,8 @@ Result<void> judgeRemovedApis(PlanDraft &draft)
         return {};
     }
     return failure(ErrorCode::Conflict,
-        Text::tr("the workloads use APIs that the castle's Kubernetes has removed; change them, "
-                 "then deploy again"),
+        Text::tr("the workloads use APIs that were removed in the castle's Kubernetes version; "
+                 "update the workloads, then deploy again"),
         obstacles.join(u'\n'));
 }
 
@@ -191,8 +191,8 @@ void addRouteNotes(PlanDraft &draft, const QList<UpgradeStage> &route)
                             .arg(stages.join(u" → "));
     draft.plan.addNotes(faults);
     if (std::ranges::count(draft.wanted, MachineRole::ControlPlane, &Machine::role) == 1) {
-        draft.plan.notes.append(
-            Text::tr("with one control plane the Kubernetes API is away while that is upgraded"));
+        draft.plan.notes.append(Text::tr("with only one control plane, the Kubernetes API is "
+                                         "unavailable while that machine is upgraded"));
     }
 }
 
@@ -211,8 +211,8 @@ void addPendingNotes(PlanDraft &draft)
     for (const Machine &machine : std::as_const(draft.wanted)) {
         const ObservedMachine seen = draft.world.machines.value(machine.id);
         if (seen.upgrade.awaitsReboot(seen.bootId)) {
-            draft.plan.notes.append(
-                Text::tr("%1 may have Talos %2 installed, and starts that at its next reboot")
+            draft.plan.notes.append(Text::tr(
+                "%1 may have Talos %2 installed, and would start that version at its next reboot")
                     .arg(machine.name, seen.upgrade.version));
         }
     }

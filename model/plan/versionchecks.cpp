@@ -39,7 +39,7 @@ void addGrowthNotes(PlanDraft &draft, const Machine &machine)
     const QString version = draft.world.machines.value(machine.id).talosVersion;
     for (const Advisory &advisory : talos.advisoriesOf(version, {u"diskGrowth"_s})) {
         const QString note = talos.describe(version, advisory) + u". "_s
-            + Text::tr("Take %1 or later.").arg(talos.cureOf(advisory));
+            + Text::tr("Use version %1 or later.").arg(talos.cureOf(advisory));
         if (!draft.plan.notes.contains(Note(note))) {
             draft.plan.notes.append(note);
         }
@@ -71,14 +71,15 @@ Result<void> requireReachableVersions(const PlanDraft &draft)
             && !contract->isUnderstoodBy(seen.talosVersion)) {
             return failure(ErrorCode::Conflict,
                 Text::tr("%1 runs Talos %2, which cannot read configs of contract %3; deploy the "
-                         "new versions.talos with the old versions.contract first, then raise that")
+                         "new versions.talos with the old versions.contract first, then raise "
+                         "versions.contract")
                     .arg(machine.name, seen.talosVersion, contract->name()));
         }
         for (const QString &living : {seen.configured.apiServer, seen.kubernetesVersion}) {
             if (isOlderVersion(wanted, living)) {
                 return failure(ErrorCode::Conflict,
-                    Text::tr("%1 runs Kubernetes %2, and the castle names the older %3, to which a "
-                             "cluster cannot go back; write %2 as versions.kubernetes")
+                    Text::tr("%1 runs Kubernetes %2, but the castle file specifies the older %3, "
+                             "and a cluster cannot be downgraded; set versions.kubernetes to %2")
                         .arg(machine.name, living, wanted));
             }
         }
@@ -106,9 +107,10 @@ Result<void> requireStepwiseCharts(const PlanDraft &draft)
                 draft.world.gitOps->takenVersions, wanted.versionKey, &VersionChange::key);
             return failure(ErrorCode::Conflict,
                 (isOfGit
-                        ? Text::tr("%1 %2 runs, and cannot be downgraded to %3, which the "
-                                   "workloads repository has in the place of %4; revert that there")
-                        : Text::tr("%1 %2 runs, and cannot be downgraded to %3; write %2 as %4"))
+                        ? Text::tr("%1 %2 is running and cannot be downgraded to %3, which was set "
+                                   "in the workloads repository and overrides %4; revert that "
+                                   "change in the repository")
+                        : Text::tr("%1 %2 is running and cannot be downgraded to %3; set %4 to %2"))
                     .arg(product.title,
                         living.section(u'+', 0, 0),
                         wanted.version,
@@ -116,18 +118,19 @@ Result<void> requireStepwiseCharts(const PlanDraft &draft)
         }
         if (path.size() > 1) {
             return failure(ErrorCode::Conflict,
-                Text::tr("%1 %2 runs, and it is upgraded one minor version at a time: %3. Write "
-                         "each, or its newest patch release, as versions.%4 and deploy")
+                Text::tr("%1 %2 is running and must be upgraded one minor version at a time: %3. "
+                         "Set versions.%4 to each version in turn (or its newest patch release), "
+                         "and deploy each time")
                     .arg(product.title, living, path.join(u" → "), product.key));
         }
         if (draft.world.gitOps->hasOldLonghornApi
             && product.hasFeature(wanted.version, u"onlyV1beta2"_s)) {
             return failure(ErrorCode::Conflict,
                 Text::tr(
-                    "Longhorn %1 has no API v1beta1, and its upgrade would stop at definitions "
-                    "that still have it (longhorn/longhorn#12812). First move their stored "
-                    "versions to v1beta2, as the important notes of Longhorn 1.10 say, and set "
-                    "spec.conversion of each to {strategy: None}; then deploy again")
+                    "Longhorn %1 no longer has the v1beta1 API, and the upgrade would fail on CRDs "
+                    "that still use it (longhorn/longhorn#12812). First migrate their stored "
+                    "versions to v1beta2, as described in the Important Notes of Longhorn 1.10, "
+                    "and set spec.conversion of each CRD to {strategy: None}; then deploy again")
                     .arg(wanted.version));
         }
     }
@@ -145,10 +148,10 @@ Result<void> requireSamePodNetwork(const PlanDraft &draft)
         if (machine.role == MachineRole::ControlPlane
             && (losesCilium || changesPodNetwork(draft.castle, seen.changedSettings))) {
             return failure(ErrorCode::Conflict,
-                Text::tr("the cluster lives with another pod network, or with other addresses of "
-                         "pods and services, than the castle says (cluster.cni, cluster.dualStack "
-                         "and the subnets there), and cannot change them; write the old ones "
-                         "again, or destroy the castle and deploy it anew"));
+                Text::tr("the running cluster has a different CNI, or different pod and service "
+                         "subnets, than the castle file (cluster.cni, cluster.dualStack and the "
+                         "subnets under cluster), and these cannot be changed; restore the old "
+                         "values, or destroy the cluster and deploy it again"));
         }
     }
     return {};
@@ -172,10 +175,9 @@ Result<void> requireSameEncryption(const PlanDraft &draft)
                 > 1;
         if (beginsOrEnds || changesKey) {
             return failure(ErrorCode::Conflict,
-                Text::tr("%1 lives with disks that are encrypted in another way, or not at all, "
-                         "than cluster.diskEncryption says, and could not read them after its next "
-                         "start; write the old value again, or destroy the castle and deploy it "
-                         "anew")
+                Text::tr("the current disk encryption of %1 does not match cluster.diskEncryption, "
+                         "so the machine could not read its disks after the next boot; restore the "
+                         "old value, or destroy the cluster and deploy it again")
                     .arg(machine.name));
         }
     }
@@ -191,8 +193,8 @@ Result<void> requireSameSecureBoot(const PlanDraft &draft)
         if (vm != nullptr && vm->claim && vm->claim->configDigest != unknownConfigDigest()
             && vm->claim->hasSecureBoot != machine.hasSecureBoot) {
             return failure(ErrorCode::Conflict,
-                Text::tr("Secure Boot cannot be switched for %1, which already exists. Write the "
-                         "old value again, and add a new group with the other value")
+                Text::tr("Secure Boot cannot be turned on or off for %1, which already exists. "
+                         "Restore the old value, and add a new group with the other value")
                     .arg(machine.name));
         }
     }
@@ -209,8 +211,8 @@ void addEncryptionNote(PlanDraft &draft)
           });
     if (mayHaveMoved && !source.isEmpty() && source != kKeyOfMachine && source != kKeyOfTpm) {
         draft.plan.notes.append(
-            Text::tr("from their next start on, the machines ask %1 for the keys of their disks; "
-                     "it must know those that they have")
+            Text::tr("from their next boot, the machines request their disk encryption keys from "
+                     "%1; that server must be able to provide their existing keys")
                 .arg(source));
     }
 }
@@ -234,8 +236,8 @@ void addVersionNotes(PlanDraft &draft)
     }
     if (first != nullptr) {
         draft.plan.notes.append(
-            Text::tr("these machines run another Talos than %1, and go on with it: %2. “%3” "
-                     "upgrades the first of them")
+            Text::tr("these machines run a Talos version other than %1, and this plan does not "
+                     "upgrade them: %2. “%3” upgrades the first of them")
                 .arg(draft.castle.versions.talos,
                     others.join(", "_L1),
                     upgradeCommand(draft, *first)));

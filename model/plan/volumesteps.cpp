@@ -120,7 +120,8 @@ void addRestores(PlanDraft &draft)
         draft.plan.notes.append(displacedNote(draft.castle, volume, draft.world.scope));
     }
     if (draft.ownership.ours.isEmpty() && seen.list.volumes.isEmpty()) {
-        draft.plan.notes.append(Text::tr("no volume is listed in %1, so every claim begins empty")
+        draft.plan.notes.append(Text::tr("no volumes are listed in %1, so there are no backups to "
+                                         "restore and all volumes start empty")
                 .arg(ownFile(draft.castle, kVolumeListFile)));
     }
     const StepId kubernetes = stepId(StepKind::AwaitKubernetes, castle);
@@ -134,9 +135,9 @@ void addRestores(PlanDraft &draft)
     }
     if (const QString &wanted = draft.castle.components.backups->target;
         !due.isEmpty() && !seen.list.target.isEmpty() && !isSameTarget(seen.list.target, wanted)) {
-        draft.plan.notes.append(Text::tr(
-            "the listed backups were written to %1, but the castle names %2. The restore fails "
-            "unless they were copied there")
+        draft.plan.notes.append(
+            Text::tr("the listed backups were written to the backup target %1, but the castle file "
+                     "specifies %2. The restore fails unless they were copied there")
                 .arg(seen.list.target, wanted));
     }
     QList<StepId> ready {draft.add(makeStep(StepKind::AwaitBackupTarget, castle),
@@ -149,8 +150,8 @@ void addRestores(PlanDraft &draft)
     }
     if (!due.isEmpty() && seen.cluster.isEmpty() && !draft.ownership.ours.isEmpty()) {
         draft.plan.notes.append(
-            Text::tr("the cluster could not be asked for its volumes now; the deploy asks it, and "
-                     "restores only those that it lacks, never over one that it has"));
+            Text::tr("the cluster's volumes could not be listed now; the deploy checks again, "
+                     "restores only the missing volumes, and never overwrites an existing volume"));
     }
     for (const KeptVolume &volume : std::as_const(due)) {
         addRestore(draft, volume, ready, *parts);
@@ -198,14 +199,14 @@ QList<StepId> addLastBackup(PlanDraft &draft, const QList<StepId> &after)
     }
     if (!isSeen) {
         draft.plan.notes.append(
-            Text::tr("the cluster does not answer, so that no last backup can be made"));
+            Text::tr("the cluster does not respond, so no final backup can be taken"));
     }
     if (const QString mismatch = seen.targetMismatch(draft.castle); !mismatch.isEmpty()) {
-        draft.plan.notes.append(Text::tr("the last backup is refused: %1").arg(mismatch));
+        draft.plan.notes.append(Text::tr("the final backup is refused: %1").arg(mismatch));
     }
     if (seen.isTargetAway) {
-        draft.plan.notes.append(Text::tr(
-            "Longhorn cannot use the backup target; unless that changes, the last backup fails"));
+        draft.plan.notes.append(Text::tr("Longhorn cannot use the backup target; unless this is "
+                                         "fixed, the final backup will fail"));
     }
     for (const KeptVolume &volume : seen.displaced()) {
         draft.plan.notes.append(displacedNote(draft.castle, volume, draft.world.scope));

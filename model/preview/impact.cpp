@@ -52,7 +52,7 @@ Impact rebootImpact(const Plan &plan, const Castle &castle)
     if (const int count = plan.summary().destroy; isDestroy(plan) && count > 0) {
         return {Topic::Reboots,
             Level::Caution,
-            Text::tr("%n node(s) shut down for good", nullptr, count),
+            Text::tr("%n node(s) will be deleted", nullptr, count),
             Text::tr("All applications stop.")};
     }
     QStringList names = rebootsOf(plan);
@@ -108,13 +108,13 @@ Impact dataImpact(const Plan &plan, const ImpactBasis &basis)
         return {Topic::DataLoss,
             Level::Danger,
             Text::tr("%n volume(s) lose data", nullptr, int(lost.size())),
-            Text::tr("Data that is not in a backup is lost: %1.").arg(someOf(lost))};
+            Text::tr("These volumes lose all data that is not in a backup: %1.").arg(someOf(lost))};
     }
     if (machines > 0 && !basis.areVolumesKnown) {
         return {Topic::DataLoss,
             Level::Unknown,
             Text::tr("Unknown", "impact"),
-            disks + u". "_s + Text::tr("Longhorn did not report which volumes they hold.")};
+            disks + u". "_s + Text::tr("Longhorn did not report which volumes these disks hold.")};
     }
     if (const QStringList charts = chartsWith(plan, basis.castle, {FileChange::Kind::Deleted});
         !charts.isEmpty()) {
@@ -194,12 +194,12 @@ bool changesWebAccess(const Plan &plan, const ImpactBasis &basis)
 QString reachSentence(const Castle &castle, const QStringList &entries)
 {
     if (!castle.replica) {
-        return Text::tr("On your network: %1.").arg(entries.join(u", "));
+        return Text::tr("Reachable on your network: %1.").arg(entries.join(u", "));
     }
     const QStringList networks = webAccessOf(castle);
     return networks.isEmpty()
-        ? Text::tr(
-              "On the internet: %1. To limit who reaches them, set “webAccess” of the provider.")
+        ? Text::tr("Reachable from the internet: %1. To limit who reaches them, set “webAccess” of "
+                   "the provider.")
               .arg(entries.join(u", "))
         : Text::tr("Reachable only from %1: %2.").arg(networks.join(u", "), entries.join(u", "));
 }
@@ -210,7 +210,7 @@ Impact exposureImpact(const Plan &plan, const ImpactBasis &basis)
     if (isDestroy(plan)) {
         return {Topic::Exposure,
             Level::None,
-            Text::tr("Nothing stays reachable"),
+            Text::tr("No service stays reachable"),
             Text::tr("Castello does not change your DNS records or port forwarding.")};
     }
     const bool isNew = hasStep(plan, StepKind::Bootstrap);
@@ -230,7 +230,8 @@ Impact exposureImpact(const Plan &plan, const ImpactBasis &basis)
         sentences << reachSentence(castle, added);
     }
     if (pushes && !isNew && !basis.deployed) {
-        sentences << Text::tr("This computer has no record of the last deploy to compare with.");
+        sentences << Text::tr("This computer has no record of the last deploy, so Castello cannot "
+                              "tell which endpoints are new.");
     }
     const QStringList charts = isNew || isReopened
         ? castle.charts.keys()
@@ -240,7 +241,8 @@ Impact exposureImpact(const Plan &plan, const ImpactBasis &basis)
                          .arg(someOf(charts));
     }
     if (hasPublicApi(castle)) {
-        sentences.prepend(Text::tr("To restrict them, set “access” of the provider."));
+        sentences.prepend(
+            Text::tr("To restrict access to these APIs, set “access” of the provider."));
         return {Topic::Exposure,
             Level::Danger,
             Text::tr("The Kubernetes and Talos APIs are open to the internet"),
@@ -351,7 +353,8 @@ QList<Impact> impactOfMove(const QList<Impact> &source, const QList<Impact> &tar
     constexpr int kOfSource = int(Topic::Exposure);
     QList<Impact> impacts = source.first(kOfSource) + target.sliced(kOfSource);
     if (impacts.first().level != Level::None) {
-        impacts.first().detail = Text::tr("The applications are down until the target runs them.");
+        impacts.first().detail = Text::tr("The applications are down while the cluster moves to "
+                                          "another provider, until they start there.");
     }
     return impacts;
 }

@@ -103,10 +103,11 @@ QString monthlyCostText(double dollars, bool hasUnknownPrices)
 QString OtherDeployment::toText() const
 {
     if (!deployment) {
-        return Text::tr("The castle may be deployed at “%1”, but %2 cannot be read.")
+        return Text::tr("The cluster may be deployed on the provider “%1”, but its deployment "
+                        "record %2 cannot be read.")
             .arg(provider, kReplicaFolderPrefix + provider + u'/' + kDeploymentFile);
     }
-    return Text::tr("The castle is deployed at “%1” (%2) and costs %3 there.")
+    return Text::tr("The cluster is deployed on “%1” (%2), where it costs %3.")
         .arg(provider,
             castello::toText(deployment->location),
             monthlyCostText(deployment->dollarsPerMonth, deployment->hasUnknownPrices));

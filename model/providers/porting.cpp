@@ -65,20 +65,27 @@ void addDataRows(const Castle &origin, QList<PortRow> &rows)
     }
     rows.append({Same,
         u"components.longhorn"_s,
-        Text::tr("the same replicas; without a move, the volumes there begin empty")});
+        Text::tr("Longhorn keeps the same number of replicas; volumes in the cloud start empty "
+                 "unless you transfer their data from the on-premises cluster")});
     if (backups && backups->isBucket()) {
         rows.append({backups->endpoint.isEmpty() ? Same : Manual,
             u"components.backups"_s,
             backups->endpoint.isEmpty()
-                ? Text::tr("the same bucket: the command “move” brings the data")
-                : Text::tr("the command “move” brings the data, if %1 is reached from the internet")
+                ? Text::tr("the on-premises cluster and its cloud deployment use the same backup "
+                           "bucket; the command “move” transfers the volume data")
+                : Text::tr("the command “move” transfers the volume data between the on-premises "
+                           "cluster and its cloud deployment, if the S3 endpoint %1 is reachable "
+                           "from the internet")
                       .arg(backups->endpoint)});
     } else {
         rows.append({Manual,
             u"components.backups"_s,
-            backups ? Text::tr("data cannot move: the NFS target is at home, so there are no "
-                               "backups there. Take an S3 bucket")
-                    : Text::tr("data cannot move without backups in an S3 bucket")});
+            backups
+                ? Text::tr(
+                      "volume data cannot be moved to the cloud: the NFS backup target is in your "
+                      "own network, so the cloud deployment has no backups. Use an S3 bucket")
+                : Text::tr(
+                      "volume data cannot be moved to the cloud without backups in an S3 bucket")});
     }
 }
 
@@ -87,20 +94,24 @@ void addCommonRows(const Castle &origin, const Castle &replica, QList<PortRow> &
     using enum PortRow::Fate;
     rows.append({Same,
         u"versions, cluster, groups"_s,
-        Text::tr("the same Talos, Kubernetes, pod network, machine names, labels and taints")});
+        Text::tr("the cloud deployment has the same Talos, Kubernetes, pod network, machine names, "
+                 "labels and taints")});
     rows.append({Changed,
         u"metadata.name"_s,
-        Text::tr("%1, so that both can live at a time").arg(replica.name)});
+        Text::tr("the cloud deployment is named %1, so that both clusters can run at the same time")
+            .arg(replica.name)});
     rows.append({Changed,
         u"secrets.bundle"_s,
-        Text::tr("secrets of its own, in %1").arg(replica.secrets.bundle)});
+        Text::tr("the cloud deployment has separate secrets, in %1").arg(replica.secrets.bundle)});
     if (hasFlux(origin)) {
         rows.append({Same,
             u"components, apps, charts"_s,
-            Text::tr("the same manifests, and your own of apps/%1").arg(origin.name)});
+            Text::tr("the cloud deployment uses the same manifests, including your own in apps/%1")
+                .arg(origin.name)});
         rows.append({Changed,
             u"gitops.workloads.path"_s,
-            Text::tr("%1, and folders named %2 in the same repository")
+            Text::tr("the cloud deployment uses the path %1, and its own folders named %2, in the "
+                     "same Git repository as the on-premises cluster")
                 .arg(clusterFolder(replica), replica.name)});
     }
     addDataRows(origin, rows);
@@ -113,18 +124,20 @@ void addCommonRows(const Castle &origin, const Castle &replica, QList<PortRow> &
     if (hasPatches) {
         rows.append({Manual,
             u"patches"_s,
-            Text::tr(
-                "are sent as they are: see that they name no disk, card or address of the house")});
+            Text::tr("the patches are applied unchanged; check that they do not refer to disks, "
+                     "network interfaces or addresses of your own hardware")});
     }
     if (origin.sources != Sources() || !origin.cluster.registryMirrors.isEmpty()
         || origin.cluster.diskEncryption.contains(u':')) {
         rows.append({Manual,
             u"sources, cluster.registryMirrors, cluster.diskEncryption"_s,
-            Text::tr("servers of your own must be reached from the internet")});
+            Text::tr("your own servers, such as registry mirrors or a KMS, must be reachable from "
+                     "the internet for the cloud deployment")});
     }
     if (hasFlux(origin)) {
-        rows.append(
-            {Manual, u"gitops.workloads.remote"_s, Text::tr("must be reached from the internet")});
+        rows.append({Manual,
+            u"gitops.workloads.remote"_s,
+            Text::tr("the Git repository must be reachable from the internet")});
     }
 }
 
@@ -137,10 +150,10 @@ QString toString(PortRow::Fate fate)
 
 QString titleOf(PortRow::Fate fate)
 {
-    return QStringList {Text::tr("Carries over as it is"),
-        Text::tr("Becomes something else"),
-        Text::tr("Needs you"),
-        Text::tr("Cannot be deployed there")}
+    return QStringList {Text::tr("Unchanged in the cloud deployment"),
+        Text::tr("Adapted by Castello for the cloud deployment"),
+        Text::tr("Needs your action for the cloud deployment"),
+        Text::tr("Cannot be deployed in the cloud")}
         .at(int(fate));
 }
 
@@ -178,13 +191,14 @@ Result<Castle> checkedCastleAt(const Castle &castle, const QString &provider)
 {
     if (!provider.isEmpty() && !castle.providers.contains(provider)) {
         return failure(ErrorCode::InvalidInput,
-            Text::tr("There is no provider “%1”; known are: %2")
+            Text::tr("There is no provider “%1”; known providers: %2")
                 .arg(provider, castle.providers.keys().join(", "_L1)));
     }
     const Castle there = castleAt(castle, provider);
     if (!provider.isEmpty() && !there.providers.contains(provider)) {
         return failure(ErrorCode::InvalidInput,
-            Text::tr("no group names a host of “%1”; write those into the groups' hosts")
+            Text::tr("no group uses a host of provider “%1”; add its hosts to the hosts key of the "
+                     "groups")
                 .arg(provider));
     }
     return there;

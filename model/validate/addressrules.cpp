@@ -38,17 +38,17 @@ void checkGateways(const Castle &castle, Findings &findings)
         if (network.gateway && (isEdge || !network.cidr.contains(*network.gateway))) {
             findings.error("gateway-outside",
                 path + QStringList {u"gateway"_s},
-                Text::tr("The gateway %1 is no address for a machine in %2")
+                Text::tr("The gateway %1 is not a usable address in %2")
                     .arg(network.gateway->toString(), network.cidr.toString()),
-                Text::tr("Write the address of your router in this network, or correct "
-                         "the network itself."));
+                Text::tr("Use the address of your router in this network, or correct the network's "
+                         "CIDR."));
         }
         if (network.dhcpRange && !isWithin(*network.dhcpRange, network.cidr)) {
             findings.error("dhcp-outside",
                 path + QStringList {u"dhcpRange"_s},
                 Text::tr("The DHCP range is not inside %1").arg(network.cidr.toString()),
-                Text::tr("Write the range that your router gives out in this network, "
-                         "or nothing when none does."));
+                Text::tr("Use the range that your router assigns in this network, or omit the "
+                         "range if the network has no DHCP server."));
         }
     }
 }
@@ -85,8 +85,8 @@ void checkSubnets(const Castle &castle, Findings &findings)
             if (std::ranges::none_of(subnets, [&](const Subnet &it) {
                     return it.path != wrong.path && it.cidr.overlaps(free);
                 })) {
-                return Text::tr(
-                    "This is %1, written or by default, and it reaches to %2. %3 is free.")
+                return Text::tr("The overlapping subnet is %1 (set in the file or by default), and "
+                                "its last address is %2. The subnet %3 is free.")
                     .arg(wrong.path.join(u'.'), wrong.cidr.lastAddress().toString(), text);
             }
         }
@@ -97,7 +97,7 @@ void checkSubnets(const Castle &castle, Findings &findings)
             if (subnets.at(i).cidr.overlaps(other.cidr)) {
                 findings.error("subnets-overlap",
                     subnets.at(i).path,
-                    Text::tr("%1 overlaps %2 of “%3”; take another network")
+                    Text::tr("The subnet %1 overlaps %2 of “%3”; use another subnet")
                         .arg(subnets.at(i).cidr.toString(),
                             other.cidr.toString(),
                             other.path.join(u'.')),
@@ -113,7 +113,8 @@ void checkGroupAddresses(const Castle &castle, Findings &findings)
         if (group.addresses.isEmpty()) {
             findings.error("addresses-missing",
                 {u"groups"_s, group.key, u"addresses"_s},
-                Text::tr("“%1” is on no network; write a range of addresses for one")
+                Text::tr("The group “%1” is not connected to a network; give it an address range "
+                         "in one of the networks")
                     .arg(group.key),
                 {},
                 quickfix::connectGroup(castle, group.key));
@@ -124,21 +125,23 @@ void checkGroupAddresses(const Castle &castle, Findings &findings)
             if (network == castle.networks.cend()) {
                 findings.error("network-unknown",
                     path,
-                    Text::tr("There is no network “%1”; known are: %2")
+                    Text::tr("There is no network “%1”; the castle's networks are: %2")
                         .arg(key, castle.networks.keys().join(u", "_s)));
                 continue;
             }
             if (!isWithin(range, network->cidr)) {
                 findings.error("address-outside",
                     path,
-                    Text::tr("%1 is not inside %2").arg(range.toString(), network->cidr.toString()),
+                    Text::tr("The address range %1 is not inside the network %2")
+                        .arg(range.toString(), network->cidr.toString()),
                     {},
                     quickfix::takeFreeAddresses(castle, group.key, key));
             }
             if (range.size() < quint64(group.count)) {
                 findings.error("addresses-too-few",
                     path,
-                    Text::tr("%1 is too small for %n machine(s)", nullptr, group.count)
+                    Text::tr(
+                        "The address range %1 is too small for %n machine(s)", nullptr, group.count)
                         .arg(range.toString()),
                     {},
                     quickfix::takeFreeAddresses(castle, group.key, key));
@@ -160,11 +163,11 @@ void checkAddressOverlaps(const Castle &castle, Findings &findings)
             }
             findings.error("address-duplicate",
                 one.path,
-                Text::tr("%1 is in %2 and in %3; an address can have one use only")
+                Text::tr("%1 is used by both %2 and %3; an address can be used only once")
                     .arg(std::max(one.range.first(), other.range.first()).toString(),
                         one.what,
                         other.what),
-                Text::tr("Take other addresses in “%1” or in “%2”.")
+                Text::tr("Use other IP addresses in the setting “%1” or “%2”.")
                     .arg(one.path.join(u'.'), other.path.join(u'.')),
                 quickfix::moveAway(castle, one));
         }
@@ -178,7 +181,7 @@ void checkEndpoint(const Castle &castle, Findings &findings)
     if (endpoint == Endpoint()) {
         findings.error("endpoint-missing",
             path,
-            Text::tr("Kubernetes has no address yet; give it a virtual one (vip)"),
+            Text::tr("The Kubernetes API has no address yet; set a virtual IP (vip)"),
             {},
             quickfix::addEndpoint(castle));
     }
@@ -186,13 +189,13 @@ void checkEndpoint(const Castle &castle, Findings &findings)
     if (!balancer.isEmpty() && !isDnsName(balancer) && !IpAddress::parse(balancer)) {
         findings.error("endpoint-name",
             path + QStringList {u"loadBalancer"_s},
-            Text::tr("“%1” is no host name").arg(balancer),
-            Text::tr("Write it without https:// and without a port."));
+            Text::tr("“%1” is not a valid host name").arg(balancer),
+            Text::tr("Write the host name without https:// and without a port."));
     }
     if (endpoint.vip && networkOf(castle, *endpoint.vip).isEmpty()) {
         findings.error("endpoint-outside",
             path + QStringList {u"vip"_s},
-            Text::tr("The virtual address %1 is in none of the networks")
+            Text::tr("The virtual IP %1 is not in any of the castle's networks")
                 .arg(endpoint.vip->toString()),
             {},
             quickfix::addEndpoint(castle));
@@ -203,8 +206,8 @@ void checkEndpoint(const Castle &castle, Findings &findings)
             && !group.addresses.isEmpty() && !group.addresses.contains(shared)) {
             findings.error("endpoint-outside",
                 path + QStringList {u"vip"_s},
-                Text::tr("The virtual address is in “%1”, where %2 has no card to hold it; take an "
-                         "address of one of its networks")
+                Text::tr("The virtual IP is in the network “%1”, where the group %2 has no network "
+                         "interface; use an address in one of that group's networks")
                     .arg(shared, group.key));
         }
     }
@@ -225,8 +228,8 @@ void checkEndpoint(const Castle &castle, Findings &findings)
     if (controlPlanes.size() != 1 || controlPlanes.first() != *endpoint.address) {
         findings.error("endpoint-address",
             path + QStringList {u"address"_s},
-            Text::tr("An endpoint address must be that of the only control plane; with several, "
-                     "write vip"),
+            Text::tr("The endpoint address must be the address of the only control plane; with "
+                     "several control planes, use vip instead"),
             {},
             quickfix::addEndpoint(castle));
     }
@@ -249,11 +252,13 @@ void checkWaysOut(const Castle &castle, Findings &findings)
         if (ways.size() > 1 && !hasEndpoint) {
             findings.error("network-ambiguous",
                 {u"groups"_s, group.key, u"addresses"_s},
-                Text::tr("“%1” is on %2, and each has a gateway; leave it to the one on "
-                         "which the machines are to talk to each other")
+                Text::tr(
+                    "The group “%1” is on several networks that have a gateway (%2); keep the "
+                    "gateway only on the network that the machines should use to reach each other")
                     .arg(group.key, ways.join(u", "_s)),
-                Text::tr("The cluster's endpoint is an address in none of them, or a "
-                         "name, so it does not tell which one that is."));
+                Text::tr("Castello cannot infer the network between the machines from the cluster "
+                         "endpoint, because the endpoint is a DNS name or an address outside their "
+                         "networks."));
         }
     }
 }
@@ -267,9 +272,10 @@ void checkLoadBalancerPool(const Castle &castle, Findings &findings)
         if (!isInside) {
             findings.error("pool-outside",
                 {u"components"_s, u"metallb"_s, u"pool"_s},
-                Text::tr("The pool %1 is in none of the networks").arg(metallb->pool.toString()),
-                Text::tr("Take addresses of a network of the castle that nothing else "
-                         "uses, machines and DHCP included."));
+                Text::tr("The load balancer pool %1 is not in any of the castle's networks")
+                    .arg(metallb->pool.toString()),
+                Text::tr("Use free addresses in one of the castle's networks. Machines, DHCP and "
+                         "other devices must not use them."));
         }
     }
     const auto &traefik = castle.components.traefik;
@@ -278,7 +284,7 @@ void checkLoadBalancerPool(const Castle &castle, Findings &findings)
             {u"components"_s, u"traefik"_s, u"address"_s},
             Text::tr("%1 is not in the load balancer's pool (components.metallb.pool)")
                 .arg(traefik->address->toString()),
-            Text::tr("Take an address of the pool."),
+            Text::tr("Use an address from the load balancer pool."),
             quickfix::write(
                 {u"components"_s, u"traefik"_s, u"address"_s}, metallb->pool.first().toString()));
     }

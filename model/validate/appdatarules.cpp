@@ -32,7 +32,7 @@ void checkVolumes(const Castle &castle, const QString &name, const App &app, Fin
             findings.error("app-volume",
                 path,
                 Text::tr("“%1” is not a valid name of a PVC").arg(claim),
-                Text::tr("Use lowercase letters, digits and dashes."));
+                Text::tr("Use lowercase letters, digits and dashes in the PVC's name."));
         }
         if (!mountPath.startsWith(u'/') || mountPath == u"/" || mounted.contains(mountPath)) {
             findings.error("app-volume",
@@ -61,7 +61,8 @@ void checkVariableName(const QStringList &path, Findings &findings)
         findings.error("app-env",
             path,
             Text::tr("“%1” is not a valid name of an environment variable").arg(path.last()),
-            Text::tr("Use letters, digits and underscores, and do not begin with a digit."));
+            Text::tr("Use letters, digits and underscores in the variable's name, and do not begin "
+                     "with a digit."));
     }
 }
 
@@ -77,13 +78,14 @@ void checkEnvironment(const QString &name, const App &app, Findings &findings)
             findings.error("app-env",
                 path,
                 Text::tr("%1 is set in both env and secrets").arg(variable),
-                Text::tr("Remove one of the two."));
+                Text::tr("Remove the variable from either the application's env or its secrets."));
         } else if (!value.isEmpty() && secretName.match(variable).hasMatch()) {
             findings.warning("app-env",
                 path,
                 Text::tr("%1 looks like a secret, and env is stored in Git in plaintext")
                     .arg(variable),
-                Text::tr("Move the variable to secrets, which names a key store entry."));
+                Text::tr("Move the variable from env to secrets, where its value is the name of a "
+                         "key store entry."));
         }
     }
 }
@@ -121,14 +123,14 @@ void checkResources(const QString &name, const App &app, Findings &findings)
         findings.error("app-resources",
             {u"apps"_s, name, u"resources"_s, u"cpu"_s},
             Text::tr("“%1” is not an amount of CPU").arg(resources.cpu),
-            Text::tr("Write millicores, such as 250m."));
+            Text::tr("Write the amount of CPU in millicores, such as 250m."));
     }
     if (resources.memoryLimit && *resources.memoryLimit < resources.memory) {
         findings.error("app-resources",
             {u"apps"_s, name, u"resources"_s, u"memoryLimit"_s},
             Text::tr("The memory limit is below the request of %1")
                 .arg(resources.memory.toString()),
-            Text::tr("Raise the limit, or lower the request."));
+            Text::tr("Raise the memory limit, or lower the memory request."));
     }
 }
 

@@ -38,18 +38,19 @@ void checkImage(const QString &app, const QString &image, const QString &follow,
         findings.error("app-image",
             path,
             Text::tr("The name of an image cannot have capital letters"),
-            Text::tr("Write %1.").arg(lowered),
+            Text::tr("Use the lowercase image name %1.").arg(lowered),
             quickfix::write(path, lowered));
     } else if (!form.match(image).hasMatch()) {
         findings.error("app-image",
             path,
-            Text::tr("“%1” is no image").arg(image),
-            Text::tr("Write its registry, name and version: ghcr.io/tazlab/blog:1.4."));
+            Text::tr("“%1” is not a valid image reference").arg(image),
+            Text::tr("Specify the registry, name and tag, for example ghcr.io/tazlab/blog:1.4."));
     } else if (follow.isEmpty() && !isPinned(image)) {
         findings.warning("app-image",
             path,
-            Text::tr("“%1” has no version, and may be another image at the next deploy").arg(image),
-            Text::tr("Add the version: %1:1.4.").arg(image.section(u':', 0, 0)));
+            Text::tr("“%1” has no version tag, so the next deploy may pull a different image")
+                .arg(image),
+            Text::tr("Add a version tag, for example %1:1.4.").arg(image.section(u':', 0, 0)));
     }
 }
 
@@ -103,8 +104,8 @@ void checkCertificateName(
         findings.placeholder(castle,
             "certificate-host",
             path,
-            Text::tr("%1 is an example, which is fine in the lab. Let’s Encrypt refuses it; "
-                     "write your own host name before a real deploy")
+            Text::tr("%1 is an example, which is fine in the lab. Let’s Encrypt refuses it; use "
+                     "your own host name before a real deploy")
                 .arg(host));
     } else if (refusal == AcmeRefusal::NotPublic) {
         findings.warning("certificate-host",
@@ -129,27 +130,29 @@ void checkFollow(const Castle &castle, const QString &app, Findings &findings)
     if (!form.match(follow).hasMatch()) {
         findings.error("app-follow",
             path,
-            Text::tr("Images cannot be tagged with the branch “%1”").arg(follow),
-            Text::tr("Take one of letters, digits, dots and dashes: main."));
+            Text::tr("The branch name “%1” cannot be used in an image tag").arg(follow),
+            Text::tr("Use a branch whose name has only letters, digits, dots and dashes, such as "
+                     "main."));
     } else if (workloads && !workloads->remote.startsWith("ssh://"_L1)) {
         findings.error("app-follow",
             path,
-            Text::tr("Flux cannot write new versions to %1").arg(workloads->remote),
-            Text::tr("Write gitops.workloads.remote with ssh://: then the cluster has a key."));
+            Text::tr("Flux cannot push image updates to %1").arg(workloads->remote),
+            Text::tr("Use an ssh:// URL for gitops.workloads.remote, so that the cluster gets a "
+                     "deploy key."));
     } else if (wanted.port != App().port && !isPinned(wanted.image)) {
         findings.error("app-follow",
             {u"apps"_s, app, u"image"_s},
-            Text::tr(
-                "Until there is an image, an empty web server runs, which answers on port %1 only")
+            Text::tr("Until the application's first image is published, a placeholder web server "
+                     "runs, and it listens only on port %1")
                 .arg(App().port),
-            Text::tr("Give the image the version that is to run first."));
+            Text::tr("In the image reference, add the tag of the first version that should run."));
     } else if (wanted.healthPath.size() > 1 && !isPinned(wanted.image)) {
         findings.error("app-follow",
             {u"apps"_s, app, u"image"_s},
-            Text::tr("Until there is an image, an empty web server runs, which fails the health "
-                     "check of %1")
+            Text::tr("Until the application's first image is published, a placeholder web server "
+                     "runs, and it fails the health check on %1")
                 .arg(wanted.healthPath),
-            Text::tr("Give the image the version that is to run first."));
+            Text::tr("In the image reference, add the tag of the first version that should run."));
     }
 }
 
@@ -162,12 +165,13 @@ void checkName(const Castle &castle, const QString &name, Findings &findings)
         findings.error("app-name",
             path,
             Text::tr("“%1” cannot be the name of an application").arg(name),
-            Text::tr("Write up to %1 small letters, digits and dashes, a letter first.")
+            Text::tr("Use a name of up to %1 lowercase letters, digits and dashes, starting with a "
+                     "letter.")
                 .arg(kLongest));
     } else if (isTakenNamespace(castle, name)) {
         findings.error("app-name",
             path,
-            Text::tr("“%1” is the namespace of something else").arg(name),
+            Text::tr("The namespace “%1” is already in use").arg(name),
             Text::tr("Give the application another name."));
     }
 }
@@ -197,18 +201,18 @@ void checkHost(const Castle &castle,
         findings.error("app-host",
             path,
             Text::tr("“%1” is not a valid host name").arg(name),
-            Text::tr("Write a name, without https:// and without a path."));
+            Text::tr("Write a host name, without https:// and without a path."));
     } else if (hosts.contains(name)) {
         findings.error("app-host",
             path,
-            Text::tr("%1 already routes to “%2”").arg(name, hosts.value(name)),
+            Text::tr("The host name %1 already routes to “%2”").arg(name, hosts.value(name)),
             Text::tr("Give each application its own host name."));
     } else if (!castle.components.traefik) {
         findings.error("app-host",
             path,
-            Text::tr("No ingress serves %1: the castle has none").arg(name),
-            Text::tr("Add components.traefik, and free addresses of a network as "
-                     "components.metallb.pool."),
+            Text::tr("%1 cannot be served, because the castle has no ingress controller").arg(name),
+            Text::tr("Add components.traefik, and set components.metallb.pool to free addresses in "
+                     "one of the networks."),
             bring(castle, PaletteKind::Ingress));
     }
     checkCertificateName(castle, path, name, findings);
@@ -235,9 +239,10 @@ void checkIngress(const Castle &castle, Findings &findings)
         && !castle.components.metallb && !hasProviderBalancer(castle)) {
         findings.error("ingress-without-pool",
             {u"components"_s, u"traefik"_s},
-            Text::tr("Nothing gives the ingress an address, and it waits for one for ever"),
-            Text::tr("Write free addresses of a network as components.metallb.pool, or set "
-                     "components.traefik.tunnel if a tunnel brings the traffic."),
+            Text::tr("No load balancer assigns an address to the ingress controller, so it would "
+                     "wait for one indefinitely"),
+            Text::tr("Set components.metallb.pool to free addresses in one of the networks, or set "
+                     "components.traefik.tunnel if traffic arrives through a tunnel."),
             bringPool(castle));
     }
 }
@@ -253,14 +258,15 @@ void checkGateway(const Castle &castle, Findings &findings)
     if (!has.traefik) {
         findings.warning("gateway",
             path,
-            Text::tr("Gateway API has its definitions, and no Gateway: the castle has no ingress"),
+            Text::tr("Gateway API gets its CRDs but no Gateway, because the castle has no ingress "
+                     "controller"),
             {},
             bring(castle, PaletteKind::Ingress));
     } else if (has.certManager && hosts.isEmpty()) {
         findings.warning("gateway",
             path,
-            Text::tr("Traefik redirects to HTTPS, where the Gateway has no listener; write the "
-                     "names of your routes as its hosts"));
+            Text::tr("Traefik redirects to HTTPS, but the Gateway has no HTTPS listener; add the "
+                     "host names of your routes to components.gatewayApi.hosts"));
     } else if (!has.certManager && !hosts.isEmpty()) {
         findings.warning("gateway",
             path,
@@ -276,13 +282,13 @@ void checkGateway(const Castle &castle, Findings &findings)
             findings.error("app-host",
                 place,
                 Text::tr("“%1” is not a valid host name").arg(host),
-                Text::tr("Write a name, without https:// and without a path."));
+                Text::tr("Write a host name, without https:// and without a path."));
         } else if (isWildcard && has.certManager
             && has.certManager->challenge == AcmeChallenge::Http) {
             findings.error("certificate-challenge",
                 place,
-                Text::tr("Let's Encrypt certifies %1 by DNS only; write each name, or set "
-                         "components.certManager.challenge")
+                Text::tr("Let's Encrypt issues a certificate for %1 only with a DNS challenge; "
+                         "list each host name, or set components.certManager.challenge")
                     .arg(host));
         }
     }
@@ -315,23 +321,26 @@ void checkApps(const Castle &castle, Findings &findings)
         const QStringList issuer {u"components"_s, u"certManager"_s, u"issuer"_s};
         findings.warning("certificate-staging",
             issuer,
-            Text::tr("Browsers will warn of %1: its certificate is one of Let's Encrypt's staging")
+            Text::tr("Browsers will show a warning for %1: its certificate comes from the Let's "
+                     "Encrypt staging environment")
                 .arg(hosts.firstKey()),
-            Text::tr("Once that one has come, write production."),
-            quickfix::write(issuer, u"production"_s));
+            Text::tr("When the Let's Encrypt staging certificate has been issued, set issuer to "
+                     "production."),
+            DocumentChange {Text::tr("Use Let's Encrypt production"),
+                quickfix::write(issuer, u"production"_s)->edits});
     }
     const bool hasWorkloads = !castle.apps.isEmpty() || !castle.charts.isEmpty();
     if (!hasWorkloads && castle.components != Components() && !castle.gitops.workloads) {
         findings.warning("components-without-flux",
             {u"components"_s},
-            Text::tr("Nothing installs the components: the castle has no Flux"),
+            Text::tr("The components will not be installed, because the castle has no Flux"),
             {},
             bring(castle, PaletteKind::Flux));
     }
     if (hasWorkloads && !castle.gitops.workloads) {
         findings.error("flux-missing",
             {castle.apps.isEmpty() ? u"charts"_s : u"apps"_s},
-            Text::tr("Applications reach the cluster through Flux, which is not there"),
+            Text::tr("Applications are deployed by Flux, but the castle has no Flux"),
             {},
             bring(castle, PaletteKind::Flux));
     }

@@ -42,8 +42,8 @@ void checkBackups(const Castle &castle, Findings &findings)
     if (!castle.components.longhorn || !castle.gitops.workloads) {
         findings.error("backups-longhorn",
             {u"components"_s, u"backups"_s},
-            Text::tr("Backups are made by Longhorn, which Flux installs; add both, or take the "
-                     "backups out"));
+            Text::tr(
+                "Backups need Longhorn, which Flux installs; add both, or remove the backups"));
     }
     const QString server = uR"((?:[A-Za-z0-9.-]+|\[[0-9a-f:]+\]))"_s;
     const QString share
@@ -52,18 +52,18 @@ void checkBackups(const Castle &castle, Findings &findings)
         && !hasWholeForm(backups.target, uR"(s3://[a-z0-9.-]+@[a-z0-9-]+/(?:[\w.~-]+/)*)"_s)) {
         findings.error("backups-form",
             at(u"target"_s),
-            Text::tr("This is no backup target; write nfs://SERVER:/FOLDER, or "
-                     "s3://BUCKET@REGION/FOLDER/ with its last slash"));
+            Text::tr("This is not a valid backup target; use nfs://SERVER:/FOLDER, or "
+                     "s3://BUCKET@REGION/FOLDER/ with the trailing slash"));
     } else if (isInCastle(castle, backups.isBucket() ? backups.endpoint : backups.target)) {
         findings.error("backups-form",
             at(backups.isBucket() ? u"endpoint"_s : u"target"_s),
-            Text::tr("This is an address of the castle itself, whose backups would be destroyed "
-                     "with it; name a server outside"));
+            Text::tr("This address belongs to the cluster itself, so the backups would be "
+                     "destroyed with the cluster; use a server outside the cluster"));
     } else if (backups.target.contains(u"example.com")) {
         findings.warning("backups-example",
             at(u"target"_s),
-            Text::tr("This target is an example, which is fine in the lab; write your own before a "
-                     "real deploy"));
+            Text::tr("This backup target is an example, which is fine in the lab; use your own "
+                     "before a real deploy"));
     }
     if (!backups.endpoint.isEmpty()
         && (!backups.isBucket()
@@ -71,20 +71,20 @@ void checkBackups(const Castle &castle, Findings &findings)
                 backups.endpoint, u"https?://"_s + server + uR"((?::\d{1,5})?/?)"_s))) {
         findings.error("backups-form",
             at(u"endpoint"_s),
-            Text::tr("Only an S3 target has an endpoint; write it like https://s3.lan:3900, or "
-                     "take it out"));
+            Text::tr("Only an S3 target can have an endpoint; use a URL such as "
+                     "https://s3.lan:3900, or remove the endpoint"));
     }
     if (!backups.credentials.startsWith(kBackupsEntryPrefix) || !isDnsLabel(backups.credentials)) {
         findings.error("backups-form",
             at(u"credentials"_s),
-            Text::tr("This must name an entry of the key store that begins with “backups”; "
-                     "“castello secret set backups” keeps KEY-ID:SECRET there"));
+            Text::tr("The backup credentials must name a key store entry that starts with "
+                     "“backups”; store KEY-ID:SECRET in it with “castello secret set backups”"));
     }
     if (!CronLine::parse(backups.schedule)) {
         findings.error("backups-form",
             at(u"schedule"_s),
-            Text::tr("This is no schedule; write minute, hour, day, month and weekday as numbers, "
-                     "like “0 3 * * *”"));
+            Text::tr("This is not a valid cron schedule; give the minute, hour, day, month and "
+                     "weekday as numbers, such as “0 3 * * *”"));
     }
 }
 

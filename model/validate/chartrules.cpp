@@ -40,19 +40,20 @@ void checkChartName(const Castle &castle, const QString &key, Findings &findings
     if (!isDnsLabel(key) || key.size() > kLongest || !isDnsLabel(space)) {
         findings.error("chart-name",
             path,
-            Text::tr("“%1” cannot be the name of a release and its namespace")
+            Text::tr("“%1” cannot be the name of a Helm release and its namespace")
                 .arg(isDnsLabel(space) ? key : space),
-            Text::tr("Write up to %1 small letters, digits and dashes.").arg(kLongest));
+            Text::tr("Use a name of up to %1 lowercase letters, digits and dashes.").arg(kLongest));
     } else if (chartsOf(castle).contains(key) || componentKeys(castle).contains(key)) {
         findings.error("chart-name",
             path,
-            Text::tr("“%1” is the name of a component; take that, or give the chart another name")
+            Text::tr("“%1” is the name of a built-in component; use that component, or give the "
+                     "chart another name")
                 .arg(key));
     } else if (space != u"kube-system"
         && (isTakenNamespace(castle, space) || castle.apps.contains(space))) {
         findings.error("chart-name",
             path,
-            Text::tr("“%1” is the namespace of something else").arg(space),
+            Text::tr("The namespace “%1” is already in use").arg(space),
             Text::tr("Give the chart a namespace of its own, or kube-system."));
     }
 }
@@ -66,20 +67,20 @@ void checkChartSource(const QString &key, const HelmChart &chart, Findings &find
     if (!url.match(chart.repository).hasMatch()) {
         findings.error("chart-source",
             {u"charts"_s, key, u"repository"_s},
-            Text::tr(
-                "This is no address of a chart; write https:// of its Helm repository, or oci:// "
-                "of the chart itself, without a login"));
+            Text::tr("This is not a valid chart URL; use the https:// URL of the Helm repository, "
+                     "or the oci:// URL of the chart itself, without credentials"));
     }
     if (!name.match(chart.chart).hasMatch()) {
         findings.error("chart-source",
             {u"charts"_s, key, u"chart"_s},
-            Text::tr("“%1” is no name of a chart; write it without its repository")
+            Text::tr("“%1” is not a valid chart name; use the name without its repository")
                 .arg(chart.chart));
     }
     if (!version.match(chart.version).hasMatch()) {
         findings.error("version-form",
             {u"charts"_s, key, u"version"_s},
-            Text::tr("“%1” is no known version; write it like %2").arg(chart.version, u"1.2.3"_s));
+            Text::tr("“%1” is not a valid version; use the form %2")
+                .arg(chart.version, u"1.2.3"_s));
     }
 }
 
@@ -90,8 +91,8 @@ void checkChartLogin(const Castle &castle, const QString &key, Findings &finding
     if (!entry.isEmpty() && !isRegistryEntry(entry)) {
         findings.error("chart-source",
             path,
-            Text::tr("This must name a key store entry that starts with “registry”, such as "
-                     "registry-charts"));
+            Text::tr("The chart's credentials must name a key store entry that starts with "
+                     "“registry”, such as registry-charts"));
     } else if (!entry.isEmpty() && chartLogin(castle, key).isEmpty()) {
         findings.error("chart-source",
             path,
@@ -115,7 +116,7 @@ void checkChartOrder(const Castle &castle, const QString &key, Findings &finding
             known.removeAll(key);
             findings.error("chart-order",
                 path,
-                Text::tr("The castle has no “%1” to wait for; there are: %2")
+                Text::tr("The castle has no component or chart “%1” to wait for; choose from: %2")
                     .arg(needed, known.join(u", ")));
             return;
         }
@@ -123,7 +124,8 @@ void checkChartOrder(const Castle &castle, const QString &key, Findings &finding
     if (!chartsInOrder(castle).contains(key)) {
         findings.error("chart-order",
             path,
-            Text::tr("%1 waits for charts that wait for each other; take one “after” out")
+            Text::tr("%1 depends on charts that wait for each other in a cycle; remove one of the "
+                     "“after” entries")
                 .arg(key));
     }
 }
@@ -137,9 +139,10 @@ void checkChartSecrets(const QString &key, const HelmChart &chart, Findings &fin
     if (!secrets.isEmpty()) {
         findings.warning("chart-secret",
             {u"charts"_s, key, u"values"_s},
-            Text::tr("These values look like secrets, and go into Git in clear: %1")
+            Text::tr("These values look like secrets, and would be stored in Git in plaintext: %1")
                 .arg(secrets.join(u", ")),
-            Text::tr("Keep them in an encrypted Secret below apps/, and name that in the values."));
+            Text::tr("Store the secret Helm values in an encrypted Secret under apps/, and refer "
+                     "to that Secret in the values."));
     }
 }
 
@@ -169,15 +172,14 @@ void checkObservability(const Castle &castle, Findings &findings)
             || !isDnsLabel(alerts->credentials))) {
         findings.error("alerts-credentials",
             {u"components"_s, u"alerts"_s, u"credentials"_s},
-            Text::tr(
-                "This must name an entry of the key store that begins with “alerts”; “castello "
-                "secret set alerts” keeps the webhook's address there"));
+            Text::tr("The alert webhook must name a key store entry that starts with “alerts”; "
+                     "store the webhook URL in it with “castello secret set alerts”"));
     }
     const auto &monitoring = castle.components.monitoring;
     if (monitoring && monitoring->storage < Mebibytes::fromGibibytes(1)) {
         findings.error("monitoring-storage",
             {u"components"_s, u"monitoring"_s, u"storage"_s},
-            Text::tr("Prometheus cannot work in so little; write 1GiB or more"));
+            Text::tr("This is too little storage for Prometheus; use 1GiB or more"));
     }
 }
 

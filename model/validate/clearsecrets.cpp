@@ -34,7 +34,7 @@ const std::array<Pattern, 7> &patterns()
                 R"(\b(gh[pousr]_[A-Za-z0-9]{20,}|github_pat_\w{20,}|glpat-[\w-]{16,}|tskey-[\w-]{20,}))"))},
         {QT_TRANSLATE_NOOP("castello::ClearSecrets", "an AWS access key"),
             QRegularExpression(QStringLiteral(R"(\b(AKIA|ASIA)[A-Z0-9]{16}:[\w/+]{40})"))},
-        {QT_TRANSLATE_NOOP("castello::ClearSecrets", "a password in an address"),
+        {QT_TRANSLATE_NOOP("castello::ClearSecrets", "a password in a URL"),
             QRegularExpression(QStringLiteral(R"(://[^\s/:@]{1,255}:[^\s/@]{1,255}@)"))},
         {QT_TRANSLATE_NOOP("castello::ClearSecrets", "a secret"),
             QRegularExpression(
@@ -64,13 +64,12 @@ QList<Diagnostic> findClearSecrets(QByteArrayView text)
                 {},
                 {int(line) + 1, int(match.capturedStart()) + 1},
                 QCoreApplication::translate(
-                    "castello::ClearSecrets", "There seems to be %1 in clear here; take it out")
+                    "castello::ClearSecrets", "There seems to be %1 in plaintext here; remove it")
                     .arg(what),
                 QCoreApplication::translate("castello::ClearSecrets",
-                    "Castle files go to Git. Keep secrets in the key store and name the entry "
-                    "here. A "
-                    "secret that was committed must be replaced. In a patch, write "
-                    "$(secret:patch-NAME)."),
+                    "Castle files are committed to Git. Store secrets in the key store, and use "
+                    "the name of the entry here. A secret that was committed must be replaced. In "
+                    "a patch, use $(secret:patch-NAME)."),
                 {}});
             break; // one finding a line says enough
         }

@@ -45,22 +45,23 @@ void checkNetworkIpv6(const Castle &castle, Findings &findings)
                 path + QStringList {u"ipv6"_s},
                 Text::tr("%1 cannot be the IPv6 subnet of %2")
                     .arg(network.ipv6->toString(), network.cidr.toString()),
-                Text::tr("The network itself has IPv4 addresses, and this one is a /64 or "
-                         "larger, for example fd00:1::/64."));
+                Text::tr("The network's main CIDR must be IPv4, and its IPv6 subnet must be a /64 "
+                         "or larger, for example fd00:1::/64."));
         } else if (gateway && (!isPair || !network.ipv6->contains(*gateway))) {
             findings.error("gateway-outside",
                 gatewayPath,
                 Text::tr("The gateway %1 is not in the network's IPv6 subnet")
                     .arg(gateway->toString()),
-                Text::tr("Write the address that your router has there, or nothing where "
-                         "the router tells it by itself."));
+                Text::tr("Use your router's address in that subnet, or omit the gateway if the "
+                         "router advertises itself."));
         } else if (const QString owner = gateway ? ownerOf(castle, key, *gateway) : QString();
             !owner.isEmpty()) {
             findings.error("address-duplicate",
                 gatewayPath,
-                Text::tr("%1 is the gateway, and %2 gets it, too").arg(gateway->toString(), owner),
-                Text::tr("The IPv6 addresses of machines end like their IPv4 ones: give "
-                         "the group another range, or your router another address."));
+                Text::tr("%1 is the gateway's address, but would also be assigned to %2")
+                    .arg(gateway->toString(), owner),
+                Text::tr("Castello derives each machine's IPv6 address from its IPv4 address. Give "
+                         "the group another range, or give your router another IPv6 address."));
         }
     }
 }
@@ -77,7 +78,7 @@ void checkDualStack(const Castle &castle, Findings &findings)
                 {u"cluster"_s, key + u"Ipv6"_s},
                 Text::tr("%1 cannot be the IPv6 subnet of %2")
                     .arg(second.toString(), first.toString()),
-                Text::tr("cluster.%1 has IPv4 addresses, and cluster.%1Ipv6 has IPv6 ones.")
+                Text::tr("cluster.%1 must be an IPv4 subnet, and cluster.%1Ipv6 an IPv6 subnet.")
                     .arg(key));
         }
     };
@@ -90,10 +91,10 @@ void checkDualStack(const Castle &castle, Findings &findings)
             const QStringList path {u"cluster"_s, u"dualStack"_s};
             findings.error("ipv6-missing",
                 path,
-                Text::tr("Pods are to have IPv6 addresses, and the machines of “%1” have "
-                         "none")
+                Text::tr("Dual stack gives pods IPv6 addresses, but the machines of “%1” have no "
+                         "IPv6 address")
                     .arg(group.key),
-                Text::tr("Write an IPv6 network in networks.%1.ipv6.").arg(key),
+                Text::tr("Set networks.%1.ipv6 to an IPv6 subnet.").arg(key),
                 quickfix::remove(path, Text::tr("Give pods IPv4 addresses only")));
         }
     }
@@ -117,7 +118,8 @@ void checkIpv6Pool(const Castle &castle, Findings &findings)
     if (network == castle.networks.end()) {
         findings.error("pool-outside",
             path,
-            Text::tr("The pool %1 is in none of the networks").arg(pool->toString()));
+            Text::tr("The load balancer pool %1 is not in any of the castle's networks")
+                .arg(pool->toString()));
         return;
     }
     QList<std::optional<IpAddress>> used {network->ipv6Gateway};
@@ -130,8 +132,8 @@ void checkIpv6Pool(const Castle &castle, Findings &findings)
     if (taken != used.end()) {
         findings.error("address-duplicate",
             path,
-            Text::tr(
-                "The pool contains %1, which a machine or the gateway uses; choose another range")
+            Text::tr("The load balancer's pool contains %1, which a machine or the gateway uses; "
+                     "choose another range")
                 .arg((*taken)->toString()));
     }
 }

@@ -169,7 +169,8 @@ void checkNeeds(const Castle &castle, const Group &group, Findings &findings)
             Text::tr("%1 needs the extension %2, which the image of “%3” lacks")
                 .arg(need.user, extension, group.key),
             {},
-            quickfix::ifChanged(Text::tr("Add %1 to %2").arg(extension, group.key), castle, after));
+            quickfix::ifChanged(
+                Text::tr("Add the extension %1 to %2").arg(extension, group.key), castle, after));
     }
 }
 
@@ -196,8 +197,9 @@ void checkExtensions(const Castle &castle, Findings &findings)
                 reported.append(at.path());
                 findings.warning("patch-installer",
                     at.path(),
-                    Text::tr("Disk images and upgrades ignore the installer and kernel arguments "
-                             "of this patch; use the keys extensions and kernelArgs"));
+                    Text::tr(
+                        "Disk images and upgrades ignore the installer image and kernel arguments "
+                        "that this Talos patch sets; use the keys extensions and kernelArgs"));
             }
         }
     }

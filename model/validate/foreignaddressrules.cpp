@@ -72,13 +72,14 @@ QString summaryOf(Clash clash, const AddressUse &use, const ForeignAddress &thei
     const auto text = [clash] {
         switch (clash) {
         case Clash::Certain:
-            return Text::tr(
-                "%1 belongs to %2, and %3 has it, too; an address can have one use only");
+            return Text::tr("The address %1 belongs to %2, but %3 also uses it; an address can be "
+                            "used only once");
         case Clash::Perhaps:
-            return Text::tr("%1 belongs to %2, and %3 has it, too; that is right "
-                            "only where this server runs on the cluster");
+            return Text::tr("The address %1 belongs to %2, but %3 also uses it; this is correct "
+                            "only if the server at this address runs in the cluster");
         case Clash::Later:
-            return Text::tr("%1 belongs to %2, and %3 reaches over it; no machine has it yet");
+            return Text::tr("The address %1 belongs to %2, but is also inside %3; no machine uses "
+                            "this address yet");
         }
         Q_UNREACHABLE_RETURN(QString());
     };
@@ -88,9 +89,10 @@ QString summaryOf(Clash clash, const AddressUse &use, const ForeignAddress &thei
 QString remedyOf(const AddressUse &use, const ForeignAddress &theirs)
 {
     const QString ours = use.path.join(u'.');
-    return theirs.path.isEmpty() ? Text::tr("Take other addresses in “%1”.").arg(ours)
-                                 : Text::tr("Take other addresses in “%1”, or correct “%2”.")
-                                       .arg(ours, theirs.path.join(u'.'));
+    return theirs.path.isEmpty()
+        ? Text::tr("Use other IP addresses in the setting “%1”.").arg(ours)
+        : Text::tr("Use other IP addresses in the setting “%1”, or correct the setting “%2”.")
+              .arg(ours, theirs.path.join(u'.'));
 }
 
 } // namespace

@@ -41,7 +41,7 @@ void checkBranch(const QString &key, const QString &branch, Findings &findings)
         findings.error("git-branch",
             {u"gitops"_s, key, u"branch"_s},
             Text::tr("“%1” is not a valid name of a Git branch").arg(branch),
-            Text::tr("Write a name without spaces and without “..”, such as main."));
+            Text::tr("Write a branch name without spaces and without “..”, such as main."));
     }
 }
 
@@ -53,8 +53,8 @@ void checkEntryName(const QString &entry, const QStringList &path, Findings &fin
             Text::tr(
                 "Key store entries such as “%1” are reserved for backups, alerts and applications")
                 .arg(entry),
-            Text::tr("Store the token under another name. If you did not write this castle, do not "
-                     "trust it."));
+            Text::tr("Store the token under another name in the key store. If you did not write "
+                     "this castle, do not trust it."));
     }
 }
 
@@ -67,7 +67,7 @@ void checkKeyName(const QString &section, const QString &key, Findings &findings
             {section, key},
             Text::tr(
                 "The name of a provider or network cannot contain slashes or control characters"),
-            Text::tr("Write a name such as home or lan."));
+            Text::tr("Give the provider or network a name such as home or lan."));
     }
 }
 
@@ -82,9 +82,9 @@ void checkRemote(const QString &key, const GitRepository &repository, Findings &
     if (hasSecret) { // which would be written into Git with it
         findings.error("git-remote",
             {u"gitops"_s, key, u"remote"_s},
-            Text::tr("This remote holds a password or token, for everybody to read"),
-            Text::tr("Take it out, revoke it, and keep a new one with “castello "
-                     "secret set NAME”; credentials names it."));
+            Text::tr("This remote URL contains a password or token in plaintext"),
+            Text::tr("Remove the password or token from the URL and revoke it. Store a new one "
+                     "with “castello secret set NAME”, and set credentials to that name."));
         return;
     }
     if (form.match(repository.remote).hasMatch() && url.isValid()) {
@@ -98,14 +98,13 @@ void checkRemote(const QString &key, const GitRepository &repository, Findings &
     const QString corrected = sshFormOf(repository.remote);
     std::optional<DocumentChange> fix;
     if (!corrected.isEmpty()) {
-        fix = DocumentChange {
-            Text::tr("Write %1").arg(corrected), {{u"gitops.%1.remote"_s.arg(key), corrected}}};
+        fix = DocumentChange {Text::tr("Set the value to %1").arg(corrected),
+            {{u"gitops.%1.remote"_s.arg(key), corrected}}};
     }
     findings.error("git-remote",
         {u"gitops"_s, key, u"remote"_s},
-        corrected.isEmpty()
-            ? Text::tr("Flux does not reach this remote; write an address with ssh:// or https://")
-            : Text::tr("Flux needs the remote as an address: write %1").arg(corrected),
+        corrected.isEmpty() ? Text::tr("Flux cannot use this remote; use an ssh:// or https:// URL")
+                            : Text::tr("Flux needs the remote as a URL: use %1").arg(corrected),
         {},
         fix);
 }
@@ -118,8 +117,8 @@ void checkGitFolder(const QString &path, Findings &findings)
             || clean.split(u'/').contains(u".git", Qt::CaseInsensitive))) {
         findings.error("git-folder",
             {u"gitops"_s, u"workloads"_s, u"path"_s},
-            Text::tr("“%1” is no folder within the repository").arg(path),
-            Text::tr("Write the way to it from the repository's top: clusters/home."));
+            Text::tr("“%1” is not a folder inside the repository").arg(path),
+            Text::tr("Use a path relative to the repository root, such as clusters/home."));
     }
 }
 
@@ -132,8 +131,9 @@ void checkRecipient(const QString &recipient, const QStringList &path, Findings 
     if (!form.match(recipient).hasMatch()) {
         findings.error("age-recipient",
             path,
-            Text::tr("This is no age recipient; copy a whole one (age1…, age1pq1…), or an SSH "
-                     "public key (ssh-ed25519 …, ssh-rsa …) without commas"));
+            Text::tr("This is not a valid age recipient (public key); paste a complete recipient "
+                     "(age1…, age1pq1…), or an SSH public key (ssh-ed25519 …, ssh-rsa …) without "
+                     "commas"));
     }
 }
 
@@ -153,8 +153,8 @@ bool isDnsName(QStringView text)
 
 void checkNames(const Castle &castle, Findings &findings)
 {
-    const QString rule
-        = Text::tr("Write small letters, digits and dashes, with a letter or digit at both ends.");
+    const QString rule = Text::tr("Use a name of lowercase letters, digits and dashes, starting "
+                                  "and ending with a letter or digit.");
     if (!isDnsLabel(castle.name)) {
         findings.error("name-form",
             {u"metadata"_s, u"name"_s},
@@ -165,7 +165,8 @@ void checkNames(const Castle &castle, Findings &findings)
         if (!isDnsLabel(group.key) || group.key.size() + kLongestOrdinal > kLongestLabel) {
             findings.error("name-form",
                 {u"groups"_s, group.key},
-                Text::tr("“%1” cannot be the name of a group: its machines are called after it")
+                Text::tr("“%1” cannot be the name of a group: the hostnames of its machines are "
+                         "derived from this name")
                     .arg(group.key),
                 rule);
         }
@@ -215,8 +216,8 @@ void checkHostnames(const Castle &castle, Findings &findings)
                 findings.error("name-form",
                     path,
                     Text::tr("“%1” cannot be a hostname").arg(name),
-                    Text::tr("Write small letters, digits and dashes, with a letter or digit at "
-                             "both ends."));
+                    Text::tr("Use a name of lowercase letters, digits and dashes, starting and "
+                             "ending with a letter or digit."));
             } else if (seen.contains(name) || isKeyOfAnother) {
                 findings.error("hostname-duplicate",
                     path,
@@ -237,7 +238,8 @@ void checkGroupIds(const Castle &castle, Findings &findings)
                 {u"groups"_s, group.key},
                 Text::tr("Another group has the id “%1” already; machines would be mixed up")
                     .arg(group.id),
-                Text::tr("Give the group that was never deployed another id."));
+                Text::tr("Of the two machine groups with the same id, give the one that was never "
+                         "deployed another id."));
         }
         seen.insert(group.id);
     }
@@ -253,7 +255,7 @@ void checkGitRemotes(const Castle &castle, Findings &findings)
             findings.warning("tofu-unwritten",
                 {u"gitops"_s, u"infrastructure"_s, u"tofu"_s},
                 obstacle,
-                Text::tr("Deploys go on without the project."));
+                Text::tr("Deploys still work, but they do not write the OpenTofu project."));
         }
     }
     if (castle.gitops.workloads) {
@@ -276,19 +278,19 @@ void checkEmail(const Castle &castle, Findings &findings)
         findings.error("certificate-email",
             path,
             Text::tr("“%1” is not an e-mail address").arg(certManager->email),
-            Text::tr("Write the one at which Let’s Encrypt reaches you."));
+            Text::tr("Use an address at which Let’s Encrypt can contact you."));
     } else if (refusal == AcmeRefusal::NotPublic) {
         findings.warning("certificate-email",
             path,
             Text::tr("Let’s Encrypt refuses e-mail addresses at %1, because it is not a public "
-                     "domain; write another address")
+                     "domain; use another address")
                 .arg(domain));
     } else if (refusal == AcmeRefusal::Example) {
         findings.placeholder(castle,
             "certificate-email",
             path,
             Text::tr("This e-mail address is an example, which is fine in the lab. Let’s Encrypt "
-                     "refuses it; write your own before a real deploy"));
+                     "refuses it; use your own before a real deploy"));
     }
 }
 
@@ -304,9 +306,9 @@ void checkChallenge(const Castle &castle, Findings &findings)
         && settings->dnsCredentials.isEmpty()) {
         findings.error("certificate-challenge",
             {u"components"_s, u"certManager"_s, u"dnsCredentials"_s},
-            Text::tr("Nothing says which token opens your DNS"),
-            Text::tr("Keep one that may edit the zone with “castello secret set "
-                     "NAME”, and write that name here."));
+            Text::tr("The DNS challenge needs an API token for your DNS provider, and none is set"),
+            Text::tr("Store a token that can edit the zone with “castello secret set NAME”, and "
+                     "enter that name here."));
     }
 }
 

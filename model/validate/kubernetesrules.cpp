@@ -56,16 +56,17 @@ void checkLabel(const Group &group, const QString &name, const QString &value, F
     if (!isLabelName(name) || !isLabelValue(value)) {
         findings.error("label-form",
             path,
-            Text::tr("Kubernetes does not take the label “%1=%2”").arg(name, value),
-            Text::tr("Names and values are up to 63 letters, digits, dashes, dots "
-                     "and underscores; a domain may stand before the name."));
+            Text::tr("“%1=%2” is not a valid Kubernetes label").arg(name, value),
+            Text::tr("Label names and values can have up to 63 letters, digits, dashes, dots and "
+                     "underscores; a name can have a domain as its prefix."));
     } else if (group.role == MachineRole::Worker && !mayGiveItself(name)) {
         findings.error("label-refused",
             path,
-            Text::tr("Kubernetes refuses a worker that labels itself “%1”").arg(name),
-            Text::tr("Labels of kubernetes.io are its own; take a domain of yours. "
-                     "With one that is refused, the machine gets none at all."),
-            quickfix::remove(path, Text::tr("Remove the label")));
+            Text::tr("Kubernetes does not allow a worker to set the label “%1” on itself")
+                .arg(name),
+            Text::tr("Labels under kubernetes.io are reserved; use your own domain. If one label "
+                     "is rejected, the machine gets no labels at all."),
+            quickfix::remove(path, Text::tr("Remove the node label")));
     }
 }
 
@@ -77,8 +78,8 @@ void checkServiceSubnet(const Cidr &services, const QString &key, Findings &find
     if (serviceBits > 20 || serviceBits < 8) {
         findings.error("service-subnet-size",
             {u"cluster"_s, key},
-            Text::tr("%1 is too large or too small for services; take one from /%2 "
-                     "to /%3")
+            Text::tr("%1 is too large or too small for the service subnet; use a prefix length "
+                     "from /%2 to /%3")
                 .arg(services.toString())
                 .arg(isIpv6 ? 108 : 12)
                 .arg(isIpv6 ? 120 : 24));
@@ -94,8 +95,8 @@ void checkPodSubnet(const Cidr &pods, int machines, const QString &key, Findings
     if (isIpv6 && pods.prefixLength() < share - 16) {
         findings.error("pod-subnet-large",
             {u"cluster"_s, key},
-            Text::tr("%1 is more than Kubernetes can give to machines; take a /%2 "
-                     "or a smaller one")
+            Text::tr("The pod subnet %1 is too large for Kubernetes to divide among the machines; "
+                     "use a /%2 or a smaller subnet")
                 .arg(pods.toString())
                 .arg(share - 16));
     }
@@ -105,12 +106,12 @@ void checkPodSubnet(const Cidr &pods, int machines, const QString &key, Findings
     if (machines > room) {
         findings.error("pod-subnet-small",
             {u"cluster"_s, key},
-            Text::tr("%1 has room for the pods of %2 machines, and there are %3; take "
-                     "a larger one")
+            Text::tr("The pod subnet %1 has room for %2 machines, but the castle has %3; use a "
+                     "larger subnet")
                 .arg(pods.toString())
                 .arg(room)
                 .arg(machines),
-            Text::tr("Each machine gets a /%1 of it for its pods.").arg(share));
+            Text::tr("Each machine gets a /%1 of the pod subnet for its pods.").arg(share));
     }
 }
 
@@ -122,7 +123,8 @@ void checkPodNetwork(const Castle &castle, Findings &findings)
         const QStringList path {u"cluster"_s, u"kubeProxy"_s};
         findings.error("kube-proxy-missing",
             path,
-            Text::tr("Without kube-proxy nothing routes services to their pods: flannel does not"),
+            Text::tr("Services need kube-proxy to reach their pods, because flannel does not "
+                     "replace it"),
             {},
             quickfix::write(path, u"true"_s));
     }
@@ -156,7 +158,7 @@ void checkLabels(const Castle &castle, Findings &findings)
                 || !effects.contains(taint.section(u':', -1))) {
                 findings.error("taint-form",
                     {u"groups"_s, group.key, u"taints"_s, name},
-                    Text::tr("“%1=%2” is no taint; write it like %3")
+                    Text::tr("“%1=%2” is not a valid taint; use the form %3")
                         .arg(name, taint, u"gpu=true:NoSchedule"_s));
             }
         }
@@ -170,7 +172,7 @@ void checkRegistryMirrors(const Castle &castle, Findings &findings)
         if (!url.match(mirror).hasMatch()) {
             findings.error("mirror-url",
                 {u"cluster"_s, u"registryMirrors"_s, registry},
-                Text::tr("“%1” is no address of a registry; write it like %2")
+                Text::tr("“%1” is not a valid registry URL; use a URL such as %2")
                     .arg(mirror, u"https://mirror.lan:5000"_s));
         }
     }

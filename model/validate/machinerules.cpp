@@ -35,7 +35,7 @@ void checkHost(
     if (!castle.providers.contains(host.provider)) {
         findings.error("provider-unknown",
             path,
-            Text::tr("There is no provider “%1”; known are: %2")
+            Text::tr("There is no provider “%1”; known providers: %2")
                 .arg(host.provider, castle.providers.keys().join(u", "_s)));
     }
 }
@@ -49,7 +49,7 @@ void checkSize(MachineRole role,
     if (memory && *memory < smallestMemory(role)) {
         findings.error("memory-small",
             path + QStringList {u"memory"_s},
-            Text::tr("%1 of memory is too little for Talos; give %2 at least")
+            Text::tr("%1 of memory is too little for Talos; use at least %2")
                 .arg(memory->toString(), smallestMemory(role).toString()),
             {},
             quickfix::write(path + QStringList {u"memory"_s}, smallestMemory(role).toString()));
@@ -57,7 +57,7 @@ void checkSize(MachineRole role,
     if (systemDisk && *systemDisk < kSmallestSystemDisk) {
         findings.error("system-disk-small",
             path + QStringList {u"systemDisk"_s},
-            Text::tr("A system disk of %1 is too small for Talos; give %2 at least")
+            Text::tr("A system disk of %1 is too small for Talos; use at least %2")
                 .arg(systemDisk->toString(), kSmallestSystemDisk.toString()),
             {},
             quickfix::write(path + QStringList {u"systemDisk"_s}, kSmallestSystemDisk.toString()));
@@ -93,7 +93,7 @@ void checkControlPlanes(const Castle &castle, Findings &findings)
     if (count < 1) {
         findings.error("control-plane-missing",
             path,
-            Text::tr("There is no control plane machine; a cluster needs one at least"),
+            Text::tr("There is no control plane machine; a cluster needs at least one"),
             {},
             quickfix::addControlPlanes(castle));
     } else if (count % 2 == 0) {
@@ -129,10 +129,10 @@ void checkFailureDomains(const Castle &castle, Findings &findings)
     if (count >= 3 && hosts.size() == 1 && choices > 1) {
         findings.warning("control-planes-on-one-host",
             {u"groups"_s, last->key, u"hosts"_s},
-            Text::tr("All control planes are on %1; if it fails, so does the cluster")
+            Text::tr("All control planes are on the host %1; if it fails, so does the cluster")
                 .arg(*hosts.cbegin()),
-            Text::tr("The castle has %n host(s). With the control planes on several of "
-                     "them etcd bears the loss of one.",
+            Text::tr("The castle has %n host(s). If the control planes are spread over several "
+                     "hosts, etcd can tolerate the loss of one host.",
                 nullptr,
                 choices),
             quickfix::spreadGroup(castle, last->key));
@@ -146,7 +146,7 @@ void checkHosts(const Castle &castle, Findings &findings)
         if (group.hosts.isEmpty()) {
             findings.error("hosts-missing",
                 path,
-                Text::tr("“%1” has no host; name one, for example [home/%2]")
+                Text::tr("The group “%1” has no host; add one, for example [home/%2]")
                     .arg(group.key, kindsOf(castle).first()->usualHost),
                 {},
                 quickfix::placeGroup(castle, group.key));
@@ -209,7 +209,7 @@ void checkDataDisks(const Castle &castle, Findings &findings)
             if (size < kSmallestDataDisk) {
                 findings.error("data-disk-small",
                     path,
-                    Text::tr("A data disk of %1 is too small; give %2 at least")
+                    Text::tr("A data disk of %1 is too small; use at least %2")
                         .arg(size.toString(), kSmallestDataDisk.toString()),
                     {},
                     quickfix::write(path, kSmallestDataDisk.toString()));
@@ -242,9 +242,9 @@ void checkDiskEncryption(const Castle &castle, Findings &findings)
     if (source != kKeyOfMachine && source != kKeyOfTpm && !server.match(source).hasMatch()) {
         findings.error("disk-encryption",
             path,
-            Text::tr("“%1” gives no keys for disks").arg(source),
-            Text::tr("Write %1, with which each machine makes the key of its own UUID, "
-                     "or the address of a key server like %2.")
+            Text::tr("“%1” is not a valid source of disk encryption keys").arg(source),
+            Text::tr("Use %1, so that each machine derives the key from its own UUID, or the URL "
+                     "of a key server, such as %2.")
                 .arg(kKeyOfMachine, u"https://kms.lan:4050"_s));
     }
     const bool hasDataDisks = std::ranges::any_of(
@@ -252,8 +252,8 @@ void checkDiskEncryption(const Castle &castle, Findings &findings)
     if (hasDataDisks && minorVersion(castle.versions.contract) == kOldestTalosMinor) {
         findings.error("disk-encryption",
             path,
-            Text::tr("Data disks stay readable under the contract v1.9; raise "
-                     "versions.contract, or encrypt nothing"));
+            Text::tr("Data disks are not encrypted with the Talos config format v1.9; raise "
+                     "versions.contract, or turn off disk encryption"));
     }
 }
 
@@ -264,7 +264,9 @@ void checkOverrides(const Castle &castle, Findings &findings)
             if (ordinal > group.count) {
                 findings.warning("override-unused",
                     {u"groups"_s, group.key, u"machines"_s, machineKey(group.key, ordinal)},
-                    Text::tr("There is no %1: “%2” has %n machine(s)", nullptr, group.count)
+                    Text::tr("There is no machine %1: the group “%2” has %n machine(s)",
+                        nullptr,
+                        group.count)
                         .arg(machineKey(group.key, ordinal), group.key),
                     {},
                     quickfix::remove(

@@ -146,10 +146,12 @@ void checkOldFields(const PlacedPatch &at, const QList<YamlValue> &config, Findi
                 at.list + QStringList {QString::number(at.index)}
                     + (file.isEmpty() ? field : QStringList()),
                 place
-                    + Text::tr("Talos refuses %1 beside the document %2, which replaces it")
+                    + Text::tr("Talos rejects the field %1 together with the document %2, which "
+                               "replaces that field")
                         .arg(replacement.field, replacement.kind),
-                Text::tr("Write it as a patch with “apiVersion: v1alpha1” and “kind: %1”, or keep "
-                         "an older versions.contract.")
+                Text::tr(
+                    "Move the setting to a Talos patch with “apiVersion: v1alpha1” and “kind: %1”, "
+                    "or keep an older version of the Talos config format (versions.contract).")
                     .arg(replacement.kind));
         }
     }
@@ -165,9 +167,9 @@ void checkLonghornMount(const PlacedPatch &at, Findings &findings)
             if (source && source->text().startsWith(u"/var/lib/longhorn")) {
                 findings.warning("patch-longhorn-mount",
                     at.list + QStringList {QString::number(at.index)},
-                    Text::tr("This patch mounts /var/lib/longhorn, which lies on the system disk; "
-                             "take that mount out unless replicas live there: the castle's "
-                             "Longhorn uses /var/mnt/longhorn"));
+                    Text::tr("This patch mounts /var/lib/longhorn, which is on the system disk, "
+                             "but Castello configures Longhorn to use /var/mnt/longhorn; remove "
+                             "the mount unless it still holds volume replicas"));
             }
         }
     }
@@ -239,8 +241,8 @@ void checkPatchesOf(
             && std::ranges::any_of(at.patch.documents, setsProxy)) {
             findings.warning("proxy-bypassed",
                 at.path(),
-                Text::tr(
-                    "This proxy reaches the machines, but not Flux; set cluster.proxy instead"));
+                Text::tr("This proxy applies to the machines, but not to Flux; set cluster.proxy "
+                         "instead"));
         }
         if (castle.components.longhorn) {
             checkLonghornMount(at, findings);

@@ -34,7 +34,9 @@ Fix addControlPlanes(const Castle &castle)
             group.overrides.clear();
             setCount(after, group, 3);
             return ifChanged(
-                Text::tr("Set %1 to %2").arg(group.key).arg(group.count), castle, after);
+                Text::tr("Set the machine count of %1 to %2").arg(group.key).arg(group.count),
+                castle,
+                after);
         }
     }
     return {};
@@ -45,7 +47,9 @@ Fix makeControlPlanesOdd(const Castle &castle, const QString &group)
     Castle after = castle;
     Group *changed = groupAt(after, group);
     setCount(after, *changed, changed->count + 1);
-    return ifChanged(Text::tr("Set %1 to %2").arg(group).arg(changed->count), castle, after);
+    return ifChanged(Text::tr("Set the machine count of %1 to %2").arg(group).arg(changed->count),
+        castle,
+        after);
 }
 
 Fix placeGroup(const Castle &castle, const QString &group)
@@ -56,7 +60,7 @@ Fix placeGroup(const Castle &castle, const QString &group)
     place(after, *groupAt(after, group), host);
     return ifChanged(hosts.isEmpty()
             ? Text::tr("Add host %2 and place %1 there").arg(group, host.host)
-            : Text::tr("Place %1 on %2").arg(group, host.host),
+            : Text::tr("Place %1 on host %2").arg(group, host.host),
         castle,
         after);
 }
@@ -80,7 +84,8 @@ Fix spreadGroup(const Castle &castle, const QString &group)
     }
     spread.overrides.removeIf([](auto entry) { return entry.value() == MachineOverride(); });
     connectProviders(after, spread);
-    return ifChanged(Text::tr("Spread %1 over all hosts").arg(group), castle, after);
+    return ifChanged(
+        Text::tr("Spread the machines of %1 over all hosts").arg(group), castle, after);
 }
 
 Fix connectGroup(const Castle &castle, const QString &group)
@@ -108,14 +113,16 @@ Fix addEndpoint(const Castle &castle)
     castello::addEndpoint(after);
     const Endpoint &endpoint = after.cluster.endpoint;
     const auto &address = endpoint.vip ? endpoint.vip : endpoint.address;
-    return address ? ifChanged(Text::tr("Use %1").arg(address->toString()), castle, after) : Fix();
+    return address
+        ? ifChanged(Text::tr("Set the value to %1").arg(address->toString()), castle, after)
+        : Fix();
 }
 
 Fix addVersion(const Castle &castle, Product product)
 {
     Castle after = castle;
     lockVersion(after, product);
-    return ifChanged(Text::tr("Use %1").arg(versionOf(after, product)), castle, after);
+    return ifChanged(Text::tr("Set the value to %1").arg(versionOf(after, product)), castle, after);
 }
 
 Fix takeFreeAddresses(const Castle &castle, const QString &group, const QString &network)
@@ -127,7 +134,7 @@ Fix takeFreeAddresses(const Castle &castle, const QString &group, const QString 
         return {};
     }
     changed.addresses.insert(network, *range);
-    return ifChanged(Text::tr("Use %1").arg(range->toString()), castle, after);
+    return ifChanged(Text::tr("Set the value to %1").arg(range->toString()), castle, after);
 }
 
 Fix moveAway(const Castle &castle, const AddressUse &use)
@@ -147,7 +154,7 @@ Fix addLonghornDisks(const Castle &castle)
 
 Fix write(const QStringList &path, const QString &yaml)
 {
-    return DocumentChange {Text::tr("Write %1").arg(yaml), {{joinYamlPath(path), yaml}}};
+    return DocumentChange {Text::tr("Set the value to %1").arg(yaml), {{joinYamlPath(path), yaml}}};
 }
 
 Fix remove(const QStringList &path, const QString &title)

@@ -92,7 +92,7 @@ void checkStorageNetwork(const Castle &castle, Findings &findings)
     if (castle.cluster.dualStack && !castle.networks.value(network).ipv6) {
         findings.error("longhorn-network",
             path,
-            Text::tr("Write an IPv6 network in networks.%1.ipv6.").arg(network));
+            Text::tr("Set networks.%1.ipv6 to an IPv6 subnet.").arg(network));
     }
     for (const Group &group : castle.groups) {
         if (!group.addresses.contains(network)) {

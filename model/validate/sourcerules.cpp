@@ -25,7 +25,7 @@ void checkSourceForm(const QStringList &keys,
     if (!QRegularExpression(QRegularExpression::anchoredPattern(form)).match(text).hasMatch()) {
         findings.error("source-form",
             QStringList {u"sources"_s} + keys,
-            Text::tr("This does not fit here; write it like %1").arg(example));
+            Text::tr("This value is not valid here; use a value such as %1").arg(example));
     }
 }
 
@@ -80,15 +80,16 @@ void checkSources(const Castle &castle, Findings &findings)
             if (serverOf(mirror) == server && mirror.startsWith(u"http://")) {
                 findings.error("source-form",
                     {u"sources"_s, u"authorities"_s, server},
-                    Text::tr("%1 has no TLS; write https://, or take its authority out")
+                    Text::tr("%1 does not use TLS; use https://, or remove its CA certificate from "
+                             "sources.authorities")
                         .arg(mirror));
             }
         }
         if (certificatesAsPem(text).isEmpty()) {
             findings.error("source-form",
                 {u"sources"_s, u"authorities"_s, server},
-                Text::tr("This is no certificate; paste the PEM of the authority that signed the "
-                         "server's"));
+                Text::tr("This is not a certificate; paste the PEM certificate of the CA that "
+                         "signed the server's certificate"));
         }
     }
     for (const auto &[server, entry] : sources.credentials.asKeyValueRange()) {
@@ -97,8 +98,9 @@ void checkSources(const Castle &castle, Findings &findings)
         if (!entry.startsWith(kRegistryEntryPrefix) || !isDnsLabel(entry)) {
             findings.error("source-form",
                 {u"sources"_s, u"credentials"_s, server},
-                Text::tr("This must name an entry of the key store that begins with “registry”; "
-                         "“castello secret set registry” keeps USER:PASSWORD there"));
+                Text::tr(
+                    "The server's credentials must name a key store entry that starts with "
+                    "“registry”; store USER:PASSWORD in it with “castello secret set registry”"));
         }
     }
 }
@@ -131,12 +133,14 @@ void checkOffline(const Castle &castle, Findings &findings)
     if (!missing.isEmpty()) {
         findings.warning("offline-incomplete",
             {u"sources"_s, u"offline"_s},
-            Text::tr("The castle still needs the internet; write %1").arg(missing.join(u", ")));
+            Text::tr("The castle is set to offline, but still needs internet access; set %1")
+                .arg(missing.join(u", ")));
     }
     if (castle.components.certManager) {
         findings.warning("offline-incomplete",
             {u"components"_s, u"certManager"_s},
-            Text::tr("Let's Encrypt is on the internet; take this component out"));
+            Text::tr("Let's Encrypt needs internet access, but the castle is set to offline; "
+                     "remove this component"));
     }
 }
 

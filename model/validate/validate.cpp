@@ -34,9 +34,11 @@ void checkOneSky(const Castle &castle, const Castle &there, Findings &findings)
             })) {
             findings.error("provider-mixed",
                 {u"groups"_s, group.key, u"hosts"_s},
-                Text::tr("A cluster lives wholly at “%1” or not at all")
+                Text::tr("Either all machines of a cluster run on “%1”, or none of them")
                     .arg(there.replica->provider),
-                Text::tr("Leave the groups at home; “--provider %1” deploys a replica there.")
+                Text::tr("A cluster cannot have machines both on your own hosts and in a cloud. "
+                         "Keep all groups on your hosts; “--provider %1” deploys a separate copy "
+                         "of the cluster in the cloud.")
                     .arg(there.replica->provider));
         }
     }

@@ -30,11 +30,11 @@ void checkForm(const QString &key,
     const QString corrected = version.startsWith(u'v') ? version.sliced(1) : u'v' + version;
     if (form.match(corrected).hasMatch()) {
         fix = DocumentChange {
-            Text::tr("Write %1").arg(corrected), {{u"versions."_s + key, corrected}}};
+            Text::tr("Set the value to %1").arg(corrected), {{u"versions."_s + key, corrected}}};
     }
     findings.error("version-form",
         {u"versions"_s, key},
-        Text::tr("“%1” is no known version; write it like %2").arg(version, example),
+        Text::tr("“%1” is not a valid version; use the form %2").arg(version, example),
         {},
         fix);
 }
@@ -43,12 +43,12 @@ QString talosFor(int kubernetes)
 {
     for (const Release &release : catalogue(Product::Talos).releases) {
         if (release.kubernetes.contains(kubernetes)) {
-            return Text::tr(
-                "Take one of these, or Talos %1. On a living castle upgrade Talos first.")
+            return Text::tr("Use a Kubernetes version in the supported range, or Talos %1. On a "
+                            "running cluster, upgrade Talos first.")
                 .arg(release.version);
         }
     }
-    return Text::tr("Take one of these.");
+    return Text::tr("Use a version in the supported range.");
 }
 
 /// In the catalogue's words.
@@ -74,7 +74,7 @@ void checkRelease(const Castle &castle, Product which, const QString &version, F
     for (const Advisory &advisory : product.advisoriesOf(version, circumstancesOf(castle))) {
         const QString cure = product.cureOf(advisory);
         const QString fault = product.describe(version, advisory);
-        const QString remedy = Text::tr("Take %1 or later.").arg(cure);
+        const QString remedy = Text::tr("Use version %1 or later.").arg(cure);
         if (advisory.isFatal) {
             findings.error("version-unusable", path, fault, remedy, quickfix::write(path, cure));
         } else {
@@ -87,8 +87,8 @@ void checkRelease(const Castle &castle, Product which, const QString &version, F
         && *kubernetes < release->kubernetes.oldest) {
         findings.warning("version-needs-kubernetes",
             path,
-            Text::tr("%1 %2 asks for Kubernetes v1.%3 or later; raise versions.kubernetes, or take "
-                     "an older %1")
+            Text::tr("%1 %2 requires Kubernetes v1.%3 or later; raise versions.kubernetes, or use "
+                     "an older version of %1")
                 .arg(product.title, version)
                 .arg(release->kubernetes.oldest));
     }
@@ -134,7 +134,8 @@ void checkVersionPairs(const Castle &castle, Findings &findings)
             = u"v1.%1"_s.arg(std::clamp(*contract, kOldestTalosMinor, kNewestTalosMinor));
         findings.error("contract-unsupported",
             {u"versions"_s, u"contract"_s},
-            Text::tr("There is no Talos contract %1; known are v1.%2 to v1.%3")
+            Text::tr("The Talos config format %1 (versions.contract) is not supported; Castello "
+                     "supports v1.%2 to v1.%3")
                 .arg(castle.versions.contract)
                 .arg(kOldestTalosMinor)
                 .arg(kNewestTalosMinor),
@@ -145,23 +146,25 @@ void checkVersionPairs(const Castle &castle, Findings &findings)
     if (*talos < *contract) {
         findings.error("talos-older-than-contract",
             {u"versions"_s, u"talos"_s},
-            Text::tr("Talos %1 does not understand machine configs of the newer contract %2")
+            Text::tr("Talos %1 does not understand machine configs in the newer format %2 "
+                     "(versions.contract)")
                 .arg(castle.versions.talos, castle.versions.contract),
-            Text::tr("Take a newer Talos, or the contract of this one."));
+            Text::tr("Use a newer Talos version, or set versions.contract to match this Talos "
+                     "version."));
     }
     const std::optional<KubernetesRange> range = kubernetesOf(*talos);
     if (!range) {
         findings.error("talos-unknown",
             {u"versions"_s, u"talos"_s},
-            Text::tr("Talos %1 is not known; known are v1.%2 to v1.%3")
+            Text::tr("Talos %1 is not supported; Castello supports v1.%2 to v1.%3")
                 .arg(castle.versions.talos)
                 .arg(kOldestTalosMinor)
                 .arg(kNewestTalosMinor),
-            Text::tr("Take one of these."));
+            Text::tr("Use a version in the supported range."));
     } else if (!range->contains(*kubernetes)) {
         findings.error("kubernetes-unsupported",
             {u"versions"_s, u"kubernetes"_s},
-            Text::tr("Talos %1 runs Kubernetes v1.%2 to v1.%3, not %4")
+            Text::tr("Talos %1 supports Kubernetes v1.%2 to v1.%3, not %4")
                 .arg(castle.versions.talos)
                 .arg(range->oldest)
                 .arg(range->newest)
@@ -221,7 +224,8 @@ void checkWorkloadIsolation(const Castle &castle, Findings &findings)
             {u"versions"_s, u"contract"_s},
             Text::tr("Talos's workloadIsolation is off on these machines, because Longhorn needs "
                      "the host's iscsid"),
-            Text::tr("Longhorn is untested with this contract; v1.13 is the safe choice."));
+            Text::tr("Longhorn is untested with this version of the Talos config format "
+                     "(versions.contract); v1.13 is the safe choice."));
     }
 }
 

@@ -243,7 +243,7 @@ Note displacedNote(const Castle &castle, const KeptVolume &volume, const Command
     return {Text::tr("%1 has a new volume, and its backup was not restored. To keep the new "
                      "volume, remove the PVC from %2")
                 .arg(volume.claim, ownFile(castle, kVolumeListFile)),
-        {Text::tr("To get the old data back, restore the backup"),
+        {Text::tr("To get the PVC's old data back, restore its backup"),
             SuggestedCommand {Suggestion::Restore, scope, {volume.claim, volume.backup}}}};
 }
 

@@ -58,8 +58,8 @@ YamlValue entryOf(const KeptVolume &volume)
 std::unexpected<Error> damagedAt(int line, const QString &what)
 {
     return failure(ErrorCode::InvalidInput,
-        Text::tr(
-            "line %1: %2. Correct it, or take the file from Git; without it volumes begin empty")
+        Text::tr("line %1: %2. Correct the line, or restore the file from Git; without this file, "
+                 "volumes start empty")
             .arg(line)
             .arg(what));
 }
@@ -67,8 +67,8 @@ std::unexpected<Error> damagedAt(int line, const QString &what)
 std::unexpected<Error> badKey(const YamlValue &within, const QString &key)
 {
     const YamlValue *value = within.find(key);
-    return damagedAt(
-        (value ? *value : within).position().line, Text::tr("“%1” is missing or wrong").arg(key));
+    return damagedAt((value ? *value : within).position().line,
+        Text::tr("the field “%1” is missing or wrong").arg(key));
 }
 
 /// Invalid where there is none; nothing where it is no time.
@@ -187,8 +187,8 @@ QByteArray writeVolumeList(const VolumeList &list)
         document.insert(u"target"_s, list.target);
     }
     document.insert(u"cluster"_s, list.cluster); // last, and so missed in a file that was cut
-    return "# The volumes that a deploy restores from their backups. Take an entry out, and its "
-           "claim begins empty.\n"
+    return "# The volumes that a deploy restores from their backups. If you remove an entry, "
+           "its PVC starts empty.\n"
         + emitYaml(document);
 }
 
@@ -224,7 +224,7 @@ Result<VolumeList> readVolumeList(QByteArrayView text)
         if (std::ranges::contains(list.volumes, volume->claim, &KeptVolume::claim)
             || std::ranges::contains(list.volumes, volume->volume, &KeptVolume::volume)) {
             return damagedAt(entry.position().line,
-                Text::tr("%1 or its volume is listed twice").arg(volume->claim));
+                Text::tr("PVC %1 or its volume is listed twice").arg(volume->claim));
         }
         list.volumes.append(*volume);
     }

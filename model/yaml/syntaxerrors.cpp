@@ -39,7 +39,7 @@ std::optional<YamlError> mistakeInLine(const QStringList &lines, int line)
         std::pair(&noSpace, Text::tr("Put a space after the colon, as in “cores: 4”")),
         std::pair(&equalsSign, Text::tr("Write a colon instead of “=”, as in “cores: 4”")),
         std::pair(&pastedUrl,
-            Text::tr("Remove “#” and the rest of this URL; only a web browser needs that part")),
+            Text::tr("Remove “#” and the rest of this URL; only a web browser needs it")),
         std::pair(&secondColon,
             Text::tr("This value contains a colon; put the value in quotes, or start a new line "
                      "for the second key")),
@@ -130,7 +130,8 @@ YamlError explainSyntaxError(const SourceText &source, const LibyamlProblem &pro
     if (const auto quote = isUnclosedQuote(problem)
             ? source.positionAt(problem.contextOffset)
             : quoteLeftOpen(lines, source.positionAt(offset).line)) {
-        return {*quote, Text::tr("This quote is never closed; end the text with another")};
+        return {*quote,
+            Text::tr("This quote is never closed; add the closing quote at the end of the string")};
     }
     if (problem.text.startsWith(u"did not find expected ',' or")) {
         const TextPosition end = source.positionAt(offset);
@@ -143,16 +144,16 @@ YamlError explainSyntaxError(const SourceText &source, const LibyamlProblem &pro
     }
     if (source.from(offset).startsWith("```")) {
         return {source.positionAt(offset),
-            Text::tr(
-                "This line is Markdown's fence around code; remove it, and the one at the end")};
+            Text::tr("This line is a Markdown code fence; remove it and the closing fence")};
     }
     if (const qsizetype space = source.bytes().indexOf(":\u00A0"); space >= 0 && space < offset) {
         return {source.positionAt(space + 1),
-            Text::tr("This is a no-break space, as web pages have them; YAML wants a plain one")};
+            Text::tr("This is a no-break space, often copied from web pages; YAML needs an "
+                     "ordinary space")};
     }
     if (isIndentedByTab(source, offset)) {
         return {source.positionAt(offset),
-            Text::tr("This line is indented by a tab; YAML wants spaces")};
+            Text::tr("This line is indented with a tab; YAML needs spaces")};
     }
     return mistakeInBlock(lines, source, problem)
         .value_or(YamlError {

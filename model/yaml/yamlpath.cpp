@@ -29,7 +29,7 @@ std::unexpected<Error> badPath(QStringView path)
 std::unexpected<Error> noSuchPlace(const QStringList &keys)
 {
     return failure(ErrorCode::InvalidInput,
-        Text::tr("There is no place “%1” in the document").arg(joinYamlPath(keys)));
+        Text::tr("The path “%1” does not exist in the document").arg(joinYamlPath(keys)));
 }
 
 /// One key in quotes, which begins at the start of `rest`; leaves `rest` behind it.

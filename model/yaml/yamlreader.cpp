@@ -115,7 +115,7 @@ private:
 void Builder::OnDocumentStart(const YAML::Mark &mark)
 {
     if (mark.pos == m_documentStart) {
-        refuse(positionOf(mark), Text::tr("No value can begin with this sign"));
+        refuse(positionOf(mark), Text::tr("A value cannot start with this character"));
     }
     m_documentStart = mark.pos;
     m_anchors.clear();
@@ -159,7 +159,8 @@ void Builder::OnAlias(const YAML::Mark &mark, YAML::anchor_t anchor)
     }
     if (it == m_anchors.cend()) {
         refuse(position,
-            Text::tr("This alias stands inside the value it refers to; write the value out"));
+            Text::tr("This alias is inside the value that it refers to; replace the alias with an "
+                     "explicit value"));
     }
     countAlias(*it, position);
     Weighed item = *it;
@@ -183,7 +184,8 @@ void Builder::OnScalar(
     }
     if (value->kind() != YamlValue::Kind::String && m_dialect != YamlDialect::OfOthers) {
         refuse(position,
-            Text::tr("The key “%1” is not text for YAML; put it in quotes: \"%1\"").arg(content));
+            Text::tr("YAML does not read the key “%1” as a string; put it in quotes: \"%1\"")
+                .arg(content));
     }
     if (content == u"<<" && tag == "?" && m_dialect != YamlDialect::OfOthers) {
         refuse(position, Text::tr("Merging with “<<” is not supported; write the keys out"));
@@ -220,7 +222,7 @@ void Builder::openFrame(YamlValue empty, const YAML::Mark &mark, YAML::anchor_t 
 {
     const TextPosition position = positionOf(mark);
     if (expectsKey()) {
-        refuse(position, Text::tr("A list or a mapping cannot be a key; use a text"));
+        refuse(position, Text::tr("A list or a mapping cannot be a key; use a string"));
     }
     if (m_frames.size() >= kMaximumDepth) {
         refuse(position,
@@ -267,7 +269,7 @@ void Builder::takeKey(const QString &key, TextPosition position)
 {
     Frame &frame = m_frames.back();
     if (frame.keys.contains(key)) {
-        refuse(position, Text::tr("The key “%1” stands here twice; remove one of them").arg(key));
+        refuse(position, Text::tr("The key “%1” appears twice here; remove one of them").arg(key));
     }
     frame.keys.insert(key);
     frame.key = key;
@@ -279,8 +281,8 @@ void Builder::place(Weighed item, YAML::anchor_t anchor)
 {
     m_count += item.count;
     if (m_count > kMaximumValues) {
-        refuse(
-            item.value.position(), Text::tr("The aliases unfold to too many values; write fewer"));
+        refuse(item.value.position(),
+            Text::tr("The aliases expand to too many values; use fewer aliases"));
     }
     if (int(m_frames.size()) + item.height > kMaximumDepth + 1) {
         refuse(item.value.position(),
@@ -363,7 +365,7 @@ std::expected<YamlValue, YamlError> readYaml(
         return std::unexpected(std::move(documents).error());
     }
     if (documents->isEmpty()) {
-        return std::unexpected(YamlError {{1, 1}, Text::tr("There is nothing in the text")});
+        return std::unexpected(YamlError {{1, 1}, Text::tr("The YAML text is empty")});
     }
     if (documents->size() > 1) {
         return std::unexpected(YamlError {documents->at(1).position(),

@@ -96,8 +96,8 @@ std::expected<YamlValue, QString> resolveScalar(const QString &tag, const QStrin
     const bool fits = it->kind == Kind::String || it->kind == plainKind
         || (it->kind == Kind::Float && plainKind == Kind::Integer);
     if (!fits) {
-        return std::unexpected(QCoreApplication::translate(
-            "castello::YamlSchema", "“%1” is not what its tag !!%2 says; correct one of them")
+        return std::unexpected(QCoreApplication::translate("castello::YamlSchema",
+            "“%1” does not match its tag !!%2; correct the value or the tag")
                 .arg(text, it->name));
     }
     return valueOf(it->kind, text);

@@ -17,7 +17,7 @@ Item {
     y: viewport.pan.y
 
     Accessible.role: Accessible.List
-    Accessible.name: qsTr("Items in view")
+    Accessible.name: qsTr("Diagram items in view")
 
     Repeater {
         model: ViewportProxyModel {

@@ -48,7 +48,7 @@ Column {
         color: Theme.text
         font.pixelSize: Theme.textSize
         font.weight: Font.DemiBold
-        text: root.isReadable ? qsTr("An empty castle") : qsTr("This text cannot be read as a castle")
+        text: root.isReadable ? qsTr("An empty castle") : qsTr("The YAML text cannot be read as a castle")
         Accessible.ignored: true
     }
 
@@ -59,7 +59,7 @@ Column {
         font.pixelSize: Theme.textSize
         horizontalAlignment: Text.AlignHCenter
         lineHeight: 1.25
-        text: root.isReadable ? qsTr("Begin in one of these ways (Enter takes the first), or click the tiles of the palette.") : qsTr("Problems shows what is wrong. Fix it in the text, and the castle is drawn here.")
+        text: root.isReadable ? qsTr("Choose a starting point (Enter selects the first), or click a tile in the palette.") : qsTr("Problems shows what is wrong. Fix it in the text, and the castle is drawn here.")
         width: root.width
         wrapMode: Text.WordWrap
         Accessible.ignored: true

@@ -16,7 +16,7 @@ Chip {
     width: row.implicitWidth + 12
 
     Accessible.role: Accessible.ToolBar
-    Accessible.name: qsTr("Lines to show")
+    Accessible.name: qsTr("Connection lines to show")
 
     Row {
         id: row

@@ -55,7 +55,7 @@ Chip {
             anchors.verticalCenter: parent.verticalCenter
             objectName: "zoomToFit"
             text: qsTr("Fit", "zoom so that all is in view")
-            tip: qsTr("Bring all into view")
+            tip: qsTr("Zoom to fit the whole diagram")
 
             onClicked: root.canvas.zoomToFit()
         }

@@ -131,14 +131,15 @@ Result<CanvasLayout> readLayout(const QString &path)
     }
     if (!file.open(QIODevice::ReadOnly)) {
         return failure(ErrorCode::PermissionDenied,
-            Text::tr("%1 cannot be read; items are placed anew").arg(path),
+            Text::tr("the layout file %1 cannot be read; items are arranged automatically")
+                .arg(path),
             file.errorString());
     }
     const auto layout = layoutFromJson(file.readAll());
     if (!layout) {
         return failure(ErrorCode::InvalidInput,
-            Text::tr("%1 is damaged or of another version; items are placed anew, and saving "
-                     "replaces it")
+            Text::tr("the layout file %1 is damaged or from another version; items are arranged "
+                     "automatically, and saving replaces the file")
                 .arg(path));
     }
     return *layout;
@@ -153,7 +154,7 @@ Result<void> writeLayout(const QString &path, const CanvasLayout &layout)
     if (const auto written = replaceFile(path, layoutToJson(layout)); !written) {
         return writeFailure(written.error(),
             ErrorCode::PermissionDenied,
-            Text::tr("%1 cannot be written; the castle itself was saved").arg(path));
+            Text::tr("the layout file %1 cannot be written; the castle file was saved").arg(path));
     }
     return {};
 }

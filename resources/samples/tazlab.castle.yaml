@@ -2,14 +2,14 @@
 # SPDX-License-Identifier: Apache-2.0
 #
 # A home lab: one Proxmox host, three control planes, three workers, Longhorn, Flux.
-# Rehearse it without any hardware:  castello rehearse THIS-FILE
-# Real use needs an id (castello new makes one) and your own name, addresses, hosts and storages.
+# To try it in the simulated lab:  castello rehearse THIS-FILE
+# For real use, it needs an id ("castello new" creates one) and your own name, addresses, hosts and storages.
 apiVersion: castello/v1
 kind: Castle
 metadata:
   name: tazlab
 
-versions: # a lock: nothing changes at rebirth because the application was updated
+versions: # pinned: a redeploy uses these versions even after you update Castello
   talos: v1.13.9
   contract: v1.13
   kubernetes: v1.36.2
@@ -26,7 +26,7 @@ networks:
     cidr: 192.168.1.0/24
     gateway: 192.168.1.1
     dns: [192.168.1.1]
-    dhcpRange: 192.168.1.20-192.168.1.149 # where our addresses must not be
+    dhcpRange: 192.168.1.20-192.168.1.149 # Castello assigns no address in this range
 
 providers:
   home:
@@ -37,7 +37,7 @@ providers:
     storage: {disks: local-lvm, images: local}
     bridges: {lan: vmbr0}
 
-groups: # like Terraform's count
+groups: # machines with the same settings, like count in Terraform
   controlplane:
     role: controlplane
     count: 3

@@ -1,6 +1,6 @@
-# What each machine has of its networks.
+# The network settings of each machine.
 locals {
-  # The first network with a gateway has the default route, of each family.
+  # For IPv4 and for IPv6, the default route uses the first network that has a gateway.
   links = {
     for name, machine in local.machines : name => [
       for i, card in machine.cards : {

@@ -1,5 +1,5 @@
-# Every machine, worked out from the groups. UUIDs and MAC addresses are those that Castello gives,
-# so that both tools know the same machines.
+# The list of machines, computed from the groups. UUIDs and MAC addresses are derived as in Castello,
+# so that both tools identify the same machines.
 locals {
   mebibytes = {
     for size in toset(compact(flatten([
@@ -10,7 +10,7 @@ locals {
     ]))) : size => tonumber(regex("^[0-9]+", size)) * { MiB = 1, GiB = 1024, TiB = 1048576 }[regex("[MGT]iB$", size)]
   }
 
-  # Both ends of every range of addresses, as numbers.
+  # The first and the last address of every range, as numbers.
   numbers = {
     for address in toset(flatten([for group in var.groups : [for range in group.addresses : split("-", range)]])) :
     address => !strcontains(address, ":") ? sum([for i, octet in split(".", address) : octet * pow(256, 3 - i)]) : parseint(join("", [
@@ -70,7 +70,7 @@ locals {
         }
       ]
 
-      # The first one is that on which the cluster talks.
+      # The first network interface carries the cluster's traffic.
       cards = flatten([
         for first in [true, false] : [
           for network, address in it.addresses : {
@@ -82,7 +82,7 @@ locals {
               for i, byte in regexall("..", substr(sha256("${it.uuid}/net${lookup(it.group.cards, network, 0)}"), 0, 12)) :
               i > 0 ? byte : format("%02x", floor(parseint(byte, 16) / 4) * 4 + 2) # locally administered
             ])
-            # Ends as the IPv4 address does: 192.168.1.151 has fd00:1::151.
+            # The IPv6 address ends like the IPv4 address: 192.168.1.151 gets fd00:1::151.
             ipv6 = var.networks[network].ipv6 == null ? null : cidrhost(var.networks[network].ipv6, parseint(join("", [
               for octet in slice(split(".", address), floor(split("/", var.networks[network].cidr)[1] / 8), 4) : format("%04d", octet)
             ]), 16))
@@ -96,7 +96,7 @@ locals {
   endpoint_host  = coalesce(values(var.cluster.endpoint)...)
   endpoint       = "https://${strcontains(local.endpoint_host, ":") ? "[${local.endpoint_host}]" : local.endpoint_host}:6443"
 
-  # Castello made and configured these.
+  # The machines that Castello created and configured.
   left_to_castello = [for name, maker in var.taken_over : name if maker == "Castello"]
 }
 

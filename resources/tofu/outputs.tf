@@ -1,10 +1,10 @@
 output "endpoint" {
-  description = "Where Kubernetes' API answers."
+  description = "The URL of the Kubernetes API."
   value       = local.endpoint
 }
 
 output "machines" {
-  description = "Where Talos answers."
+  description = "The address of each machine's Talos API."
   value       = { for name, machine in local.machines : name => machine.cards[0].address }
 
   precondition {
@@ -14,7 +14,7 @@ output "machines" {
         local.numbers[split("-", range)[0]] + group.count - 1 <= local.numbers[reverse(split("-", range))[0]]
       ]
     ]))
-    error_message = "A group has more machines than addresses: make its range larger."
+    error_message = "A group has more machines than addresses. Enlarge its address range."
   }
 
   precondition {
@@ -22,7 +22,7 @@ output "machines" {
       for group in var.groups : split("-", group.vmids)[0] + group.count - 1 <= reverse(split("-", group.vmids))[0]
       if group.vmids != null
     ])
-    error_message = "A group has more machines than VMIDs: make its range larger."
+    error_message = "A group has more machines than VMIDs. Enlarge its VMID range."
   }
 
   precondition {
@@ -32,6 +32,6 @@ output "machines" {
         [for machine in local.machines : "${machine.server}/${machine.vmid}" if machine.vmid != null],
       ] : length(distinct(used)) == length(used)
     ])
-    error_message = "Two machines would have the same address or VMID: keep the groups' ranges apart."
+    error_message = "Two machines would have the same address or VMID. Make sure that the groups' ranges do not overlap."
   }
 }

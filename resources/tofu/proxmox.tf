@@ -2,7 +2,7 @@
 provider "proxmox" {
   alias     = "@NAME@"
   endpoint  = var.proxmox[@KEY@].url
-  api_token = lookup(var.proxmox_tokens, @KEY@, null) # else PROXMOX_VE_API_TOKEN
+  api_token = lookup(var.proxmox_tokens, @KEY@, null) # default: PROXMOX_VE_API_TOKEN
 }
 
 locals {
@@ -52,7 +52,7 @@ locals {
   }
 }
 
-# Earlier exports kept one image for each host here. VMs may still use the ISOs, so the files stay.
+# Earlier exports managed one image per host in this resource. VMs may still use the ISOs, so the files are not deleted.
 removed {
   from = proxmox_download_file.@NAME@
 
@@ -75,11 +75,11 @@ resource "proxmox_download_file" "@NAME@_disk" {
   content_type        = "import"
   file_name           = "tofu-${each.value[0].stem}${each.value[0].ending}"
   url                 = "${each.value[0].folder}/nocloud-amd64${each.value[0].ending}"
-  overwrite           = false # its name says what is in it
-  overwrite_unmanaged = true  # one that an earlier state knew
+  overwrite           = false # the file name identifies the content
+  overwrite_unmanaged = true  # replaces a file that an earlier state managed
 }
 
-# A VM does not start without the ISO in its drive, so each machine keeps its own for as long as it exists.
+# A VM does not start without the ISO in its drive, so each machine keeps its own ISO for as long as the machine exists.
 resource "proxmox_download_file" "@NAME@_iso" {
   provider = proxmox.@NAME@
   for_each = {
@@ -109,7 +109,8 @@ resource "proxmox_virtual_environment_vm" "@NAME@" {
   vm_id     = each.value.vmid
   pool_id   = local.on_@NAME@.server.pool
 
-  # Castello knows its machines by UUID, tag and this last line. A config of zeros: in use, it knows not how.
+  # Castello recognizes its machines by the UUID, the tag and the last line of the description.
+  # A config digest of zeros tells Castello that the machine is in use with an unknown Talos config.
   tags = ["castello-${substr(var.castle.id, 0, 8)}", each.value.group.role]
   description = join("\n", [
     "${each.key} of the castle ${var.castle.name}, made by OpenTofu. The next line says whose it is: leave both as they are.",
@@ -151,7 +152,7 @@ resource "proxmox_virtual_environment_vm" "@NAME@" {
     enabled = true
 
     wait_for_ip {
-      disabled = true # the address is ours to give
+      disabled = true # this project assigns the address
     }
   }
 
@@ -241,7 +242,7 @@ resource "proxmox_virtual_environment_vm" "@NAME@" {
     }
   }
 
-  # Where Talos is met before it has its config.
+  # The address at which Talos is reachable before it has a machine config.
   initialization {
     datastore_id = each.value.storage
     type         = "nocloud"
@@ -286,17 +287,18 @@ resource "proxmox_virtual_environment_vm" "@NAME@" {
   lifecycle {
     prevent_destroy = @PROTECTED@
 
-    # Castello's notes, an identity that stays, what the first start took, and what an import cannot read.
+    # Ignored: Castello's notes in the description, the VM's permanent ID, settings that only the first boot uses,
+    # and attributes that an import cannot read.
     ignore_changes = [description, smbios, disk[0].import_from, cdrom, boot_order, agent, clone@OF_TEMPLATE@]
 
     precondition {
       condition     = !local.on_@NAME@.clones || can(local.templates_on_@NAME@[each.value.host])
-      error_message = "${each.value.host} has no such template, or the token lacks VM.Audit and VM.Clone on it."
+      error_message = "${each.value.host} does not have the configured template, or the API token lacks the privileges VM.Audit and VM.Clone on the template."
     }
 
     postcondition {
       condition     = try(timecmp(regex("\"until\":\"([^\"]+)\"", self.description)[0], plantimestamp()) < 0, true)
-      error_message = "Castello is changing this castle: ${try(regex("\"who\":\"([^\"]+)\"", self.description)[0], "somebody")} runs it. Plan again when that has ended."
+      error_message = "Castello is changing this cluster, in a run started by ${try(regex("\"who\":\"([^\"]+)\"", self.description)[0], "somebody")}. Plan again when that run has finished."
     }
   }
 }
@@ -322,7 +324,7 @@ resource "talos_machine_configuration_apply" "@NAME@" {
 }
 
 output "made_on_@NAME@" {
-  description = "Who made each machine there."
+  description = "The tool that created each machine on this server: OpenTofu or Castello."
   value = {
     for name, vm in proxmox_virtual_environment_vm.@NAME@ :
     name => strcontains(vm.description, ", made by OpenTofu.") ? "OpenTofu" : "Castello"

@@ -1,4 +1,4 @@
-# The Image Factory names a schematic by the checksum of its text, and serves none that it was not told of.
+# The Image Factory identifies a schematic by the checksum of its text, and serves only schematics that were uploaded to it.
 resource "talos_image_factory_schematic" "castle" {
   count = length(setsubtract(keys(local.machines), local.left_to_castello)) > 0 ? 1 : 0
 
@@ -7,7 +7,7 @@ resource "talos_image_factory_schematic" "castle" {
   lifecycle {
     postcondition {
       condition     = self.id == local.schematic
-      error_message = "Write talos/schematic.yaml as the Image Factory does: four spaces a level, no comments."
+      error_message = "Format talos/schematic.yaml as the Image Factory does: indent by four spaces, and use no comments."
     }
   }
 }
@@ -20,13 +20,13 @@ resource "talos_image_factory_schematic" "group" {
   lifecycle {
     postcondition {
       condition     = self.id == each.value
-      error_message = "Write talos/schematics/${each.key}.yaml as the Image Factory does: four spaces a level, no comments."
+      error_message = "Format talos/schematics/${each.key}.yaml as the Image Factory does: indent by four spaces, and use no comments."
     }
   }
 }
 
 locals {
-  # A download looks up its schematic here, so it waits until the factory knows it.
+  # A download looks up its schematic here, so it waits until the schematic has been uploaded to the Image Factory.
   served_schematics = merge([
     for it in concat(talos_image_factory_schematic.castle, values(talos_image_factory_schematic.group)) :
     { (sha256(it.schematic)) = it.id }

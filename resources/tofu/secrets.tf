@@ -1,5 +1,5 @@
-# Decrypted in memory with your age identity. All of it is ephemeral: neither the state nor a saved
-# plan holds any.
+# The secrets are decrypted in memory with your age identity. They are ephemeral: neither the state nor a saved
+# plan contains them.
 ephemeral "sops_file" "cluster" {
   source_file = "${path.module}/talos/secrets.sops.yaml"
 }

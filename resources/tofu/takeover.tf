@@ -1,4 +1,4 @@
-# These machines live already: the first apply takes them over as they are. README.md says what comes then.
+# These machines already exist. The first apply imports them unchanged. See README.md for the next steps.
 import {
   for_each = { for name, machine in local.on_@NAME@.machines : name => machine if contains(keys(var.taken_over), name) }
 

@@ -1,4 +1,4 @@
-# What machines are told beyond Talos's defaults. An empty text is no patch.
+# Machine config patches on top of the Talos defaults. An empty string means no patch.
 locals {
   minor  = tonumber(split(".", var.versions.contract)[1])
   delete = { "$patch" = "delete" }
@@ -16,7 +16,7 @@ locals {
 
   control_planes_work = var.cluster.workloads_on_control_planes || length(local.control_planes) == length(local.machines)
 
-  # From which the kubelet and etcd take their address: never the VIP, which wanders.
+  # The subnets from which the kubelet and etcd choose their address. The VIP is excluded, because it moves between nodes.
   subnets = {
     for name, machine in local.machines : name => compact([
       machine.cards[0].network.cidr,
@@ -58,7 +58,7 @@ locals {
         type        = "bind"
         options     = ["bind", "rshared", "rw"]
       }] } } }),
-      # A worker may tell its taints only when it joins.
+      # A worker can set its own taints only when it joins the cluster.
       machine.group.role != "worker" || length(machine.group.taints) == 0 ? "" : yamlencode({ machine = { kubelet = { extraConfig = {
         registerWithTaints = [
           for key, taint in machine.group.taints :

@@ -1,4 +1,4 @@
-# Names, addresses and registries, as contracts up to v1.11 have them.
+# Host names, addresses and registries, in the machine config format of Talos contracts up to v1.11.
 locals {
   network_patches = {
     for name, links in local.links : name => [

@@ -1,4 +1,4 @@
-# Names, addresses and registries, in the documents of contract v1.12 and later.
+# Host names, addresses and registries, in the machine config format of Talos contract v1.12 and later.
 locals {
   network_patches = {
     for name, links in local.links : name => flatten([

@@ -1,4 +1,4 @@
-# Data disks are mounted at /var/mnt/NAME. Talos finds each by its size, and by its slot where two are alike.
+# Data disks are mounted at /var/mnt/NAME. Talos selects each disk by its size, and by its slot if two disks have the same size.
 locals {
   disk_link = "/dev/disk/by-id/scsi-0QEMU_QEMU_HARDDISK_drive-scsi%d"
 
@@ -12,7 +12,7 @@ locals {
     }]
   }
 
-  # The generator's HostnameConfig would stand before these; talos-network.tf brings its own.
+  # The generated HostnameConfig is deleted, because it would come before these documents. talos-network.tf adds its own.
   encryption_patches = flatten([
     local.minor < 12 ? "" : yamlencode({ apiVersion = "v1alpha1", kind = "HostnameConfig", "$patch" = "delete" }),
     local.encryption == null ? [] : local.minor < 11 ? [

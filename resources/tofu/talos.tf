@@ -13,7 +13,7 @@ ephemeral "talos_machine_configuration" "machine" {
   talos_version      = var.versions.contract
   kubernetes_version = var.versions.kubernetes
 
-  # In Castello's order: Talos takes other documents, or another order, for a change.
+  # The order is the same as in Castello, because Talos treats different documents, or a different order, as a change.
   config_patches = compact(flatten([
     local.machine_patches[each.key],
     local.cluster_patches,
@@ -46,7 +46,7 @@ resource "talos_machine_bootstrap" "cluster" {
   depends_on = [@CONFIGURED@]
 
   lifecycle {
-    ignore_changes       = all # once in a cluster's life
+    ignore_changes       = all # a cluster is bootstrapped only once
     replace_triggered_by = [terraform_data.cluster[count.index]]
   }
 }

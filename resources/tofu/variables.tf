@@ -1,7 +1,7 @@
-# The values stand in castle.auto.tfvars. They are called as in the castle file, in snake_case.
+# The values are in castle.auto.tfvars. They have the same names as in the castle file, in snake_case.
 
 variable "castle" {
-  description = "Whose machines these are. Their UUIDs and MAC addresses follow from the id."
+  description = "The castle that the machines belong to. Their UUIDs and MAC addresses are derived from its id."
   type = object({
     name = string
     id   = string
@@ -9,7 +9,7 @@ variable "castle" {
 }
 
 variable "versions" {
-  description = "What runs on the machines; contract is the Talos version whose defaults their configs have."
+  description = "The software versions on the machines. contract is the Talos version whose defaults the machine configs use."
   type = object({
     talos      = string
     contract   = string
@@ -18,9 +18,9 @@ variable "versions" {
 }
 
 variable "cluster" {
-  description = "What all machines are told."
+  description = "Settings that apply to all machines."
   type = object({
-    endpoint = object({ # one of them
+    endpoint = object({ # set exactly one
       vip           = optional(string)
       address       = optional(string)
       dns           = optional(string)
@@ -48,7 +48,7 @@ variable "cluster" {
 }
 
 variable "networks" {
-  description = "The networks that groups have addresses in."
+  description = "The networks in which groups have addresses."
   type = map(object({
     cidr         = string
     gateway      = optional(string)
@@ -73,12 +73,12 @@ variable "proxmox" {
     bridges      = map(string) # network → bridge
     template     = optional(string)
     linked_clone = optional(bool, false)
-    image        = optional(string, "auto") # iso, where Proxmox VE imports no disk images
+    image        = optional(string, "auto") # use iso if Proxmox VE cannot import disk images
   }))
 }
 
 variable "proxmox_tokens" {
-  description = "API tokens by name of the server, where PROXMOX_VE_API_TOKEN is not for all of them."
+  description = "API tokens by server name. Set these if PROXMOX_VE_API_TOKEN is not valid for all servers."
   type        = map(string)
   default     = {}
   sensitive   = true
@@ -86,34 +86,34 @@ variable "proxmox_tokens" {
 }
 
 variable "groups" {
-  description = "Machines that are alike: NAME-1, NAME-2, … with addresses and VMIDs that follow each other."
+  description = "Groups of machines with the same settings. The machines NAME-1, NAME-2, … get consecutive addresses and VMIDs."
   type = map(object({
-    id          = optional(string) # stays when the group is renamed
+    id          = optional(string) # does not change when the group is renamed
     role        = string
     count       = number
-    hosts       = list(string)              # SERVER/NODE, taken in turn
+    hosts       = list(string)              # SERVER/NODE, assigned round-robin
     addresses   = map(string)               # network → FIRST-LAST
-    cards       = optional(map(number), {}) # network → what its MAC address is made of; 0 is the first card
-    vmids       = optional(string)          # FIRST-LAST; else any free ones
+    cards       = optional(map(number), {}) # network → number from which the MAC address is derived; 0 is the first interface
+    vmids       = optional(string)          # FIRST-LAST; default: any free VMIDs
     cores       = number
     cpu_type    = optional(string, "x86-64-v2-AES")
     memory      = string # 512MiB, 8GiB, 1TiB
     system_disk = string
     data_disks  = optional(map(string), {}) # volume → size
-    disk_slots  = optional(map(number), {}) # volume → N of scsiN. Never give a living disk another
-    longhorn    = optional(bool, false)     # Longhorn keeps replicas there
+    disk_slots  = optional(map(number), {}) # volume → N of scsiN. Never change the slot of an existing disk
+    longhorn    = optional(bool, false)     # Longhorn stores replicas on these machines
     labels      = optional(map(string), {})
     taints      = optional(map(string), {})
     patches     = optional(list(string), [])
 
-    storage        = optional(string) # else the server's
+    storage        = optional(string) # default: the server's storage
     disk_options   = optional(map(object({ storage = optional(string), format = optional(string) })), {})
     pci_devices    = optional(list(string), []) # resource mappings
     usb_devices    = optional(list(string), [])
     kernel_modules = optional(list(string), [])
     secure_boot    = optional(bool, false)
 
-    machines = optional(map(object({ # what NAME-2 has differently
+    machines = optional(map(object({ # overrides for single machines, such as NAME-2
       absent      = optional(bool, false)
       hostname    = optional(string)
       host        = optional(string)
@@ -128,7 +128,7 @@ variable "groups" {
 
   validation {
     condition     = alltrue([for group in var.groups : contains(["controlplane", "worker"], group.role)])
-    error_message = "A group's role is controlplane or worker."
+    error_message = "A group's role must be controlplane or worker."
   }
 
   validation {
@@ -136,7 +136,7 @@ variable "groups" {
       for group in var.groups : keys(group.disk_slots) == keys(group.data_disks) &&
       length(setsubtract(values(group.disk_slots), [0])) == length(group.data_disks)
     ])
-    error_message = "Give each of a group's data_disks a number of its own in disk_slots, from 1."
+    error_message = "Each of a group's data_disks needs a unique number in disk_slots, starting at 1."
   }
 
   validation {
@@ -144,12 +144,12 @@ variable "groups" {
       for group in var.groups :
       length(distinct([for network in keys(group.addresses) : lookup(group.cards, network, 0)])) == length(group.addresses)
     ])
-    error_message = "Give each further network of a group a number of its own in cards, from 1."
+    error_message = "Each additional network of a group needs a unique number in cards, starting at 1."
   }
 }
 
 variable "sources" {
-  description = "Where things come from in the place of the internet."
+  description = "Your own servers to download from, instead of the public ones."
   type = object({
     offline       = optional(bool, false)
     image_factory = optional(string, "https://factory.talos.dev")
@@ -159,29 +159,29 @@ variable "sources" {
 }
 
 variable "found" {
-  description = "Where living machines are not as their group would make them. Without it they would be made anew."
+  description = "Settings in which existing machines differ from their group. Without these values, the machines would be recreated."
   type = map(object({
     hostname   = optional(string)
     host       = optional(string)
     vmid       = optional(number)
     cpu_type   = optional(string)
     disk_slots = optional(map(number), {})
-    disk_sizes = optional(map(number), {}) # scsiN → GiB: no disk shrinks
+    disk_sizes = optional(map(number), {}) # scsiN → GiB, because a disk cannot shrink
   }))
   default = {}
 }
 
 variable "taken_over" {
-  description = "Machines that live already, and who made them. Those of Castello keep their Talos config: see README.md."
+  description = "Machines that already exist, and the tool that created each. Machines that Castello created keep their Talos config. See README.md."
   type        = map(string)
   default     = {}
 }
 
 variable "rehearsal" {
-  description = "Set in a project for Castello's lab."
+  description = "Set only in a project that was exported for Castello's simulated lab."
   type = object({
     image_factory = string
-    names         = list(string) # that certificates carry there
+    names         = list(string) # additional certificate names (SANs) in the lab
   })
   default = null
 }
@@ -193,6 +193,6 @@ variable "in_lab" {
 
   validation {
     condition     = var.in_lab == (var.rehearsal != null)
-    error_message = "A project for the lab runs with \"castello lab exec -- tofu …\", and no other does."
+    error_message = "A project for the simulated lab must be run with \"castello lab exec -- tofu …\". Other projects must be run without it."
   }
 }

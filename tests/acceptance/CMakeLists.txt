@@ -8,6 +8,8 @@ endfunction()
 
 castello_add_python_test(tst_firstcastle PROPERTIES LABELS acceptance COST 60)
 castello_add_acceptance_test(tst_clearerrors)
+castello_add_python_test(tst_manual PROPERTIES LABELS acceptance)
+castello_add_acceptance_test(tst_tutorial)
 castello_add_acceptance_test(tst_comeandgo)
 castello_add_acceptance_test(tst_importing)
 castello_add_acceptance_test(tst_verbose DEPENDS castello-reveal)

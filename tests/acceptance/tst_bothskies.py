@@ -42,17 +42,17 @@ class BothSkies(SampleCase):
         for subject in ("cluster.endpoint", "components.metallb", "components.traefik", "secrets.bundle"):
             self.assertEqual(fates[subject], "changed")
         self.assertAlmostEqual(report["dollarsPerHour"], 0.0416 + 0.1664 + 0.0225 + 3 * 0.005 + 172 * 0.08 / 730, 4)
-        self.assertIn("write one of: cloud", self.castello("port", "--to", "home", code=1).err)
+        self.assertIn("use one of: cloud", self.castello("port", "--to", "home", code=1).err)
 
     def test_1_a_provider_that_is_only_part_of_the_castle_is_refused(self):
         spread = self.bench.folder / "spread.castle.yaml"
         spread.write_text((SOURCE / "resources/samples/tazlab.castle.yaml").read_text().replace("\nproviders:\n", "\nproviders:\n  shed: " + SHED + "\n"))
-        self.assertIn("leave --provider out", self.ok(self.bench.run("destroy", spread, "--yes", "--provider", "lab/shed"), 1).err)
+        self.assertIn("omit --provider", self.ok(self.bench.run("destroy", spread, "--yes", "--provider", "lab/shed"), 1).err)
 
     def test_1_a_mistake_in_the_cloud_is_a_warning_at_home(self):
         typo = self.bench.folder / "typo.castle.yaml"
         typo.write_text(self.castle.read_text().replace("region: eu-central-1", "region: frankfurt"))
-        self.assertIn("warning: “frankfurt” is no region", self.ok(self.bench.run("validate", typo)).err)
+        self.assertIn("warning: “frankfurt” is not a valid region", self.ok(self.bench.run("validate", typo)).err)
 
     def test_2_too_little_quota_stops_it_with_nothing_made(self):
         self.castello("plan", *IN_THE_CLOUD, code=2)
@@ -65,7 +65,7 @@ class BothSkies(SampleCase):
     def test_3_lives_at_both_places_at_once(self):
         self.castello("deploy", "--yes", *on_lab())
         at_home = self.machines()
-        self.assertIn("Becomes something else", self.castello("deploy", "--yes", *IN_THE_CLOUD).out)
+        self.assertIn("Adapted by Castello for the cloud", self.castello("deploy", "--yes", *IN_THE_CLOUD).out)
         self.assertEqual(self.machines(), sorted(2 * at_home))
         self.castello("plan", *IN_THE_CLOUD)
         self.castello("plan", *on_lab())
@@ -77,7 +77,7 @@ class BothSkies(SampleCase):
     def test_3_the_cloud_cluster_is_not_lost_from_sight(self):
         where = "account 123456789012, region eu-central-1"
         for command in ("status", "health"):
-            self.assertRegex(self.bench.run(command, self.castle, *on_lab()).out, rf"“cloud” \({where}\) and costs about \$\d+ a month")
+            self.assertRegex(self.bench.run(command, self.castle, *on_lab()).out, rf"“cloud” \({where}\), where it costs about \$\d+ a month")
         self.assertIn(where, self.castello("plan", *IN_THE_CLOUD).out)
         self.assertIn("dry runs pass", self.ok(self.bench.run("provider", "check", self.castle, *IN_THE_CLOUD)).out)
         self.castello("set", "providers.cloud.region", "eu-west-1")
@@ -98,7 +98,7 @@ class BothSkies(SampleCase):
 
     def test_5_moves_there_and_leaves_nothing(self):
         destroy = f"castello destroy {self.castle}"
-        self.assertIn(f"is “{destroy} --provider lab”, for tazlab-cloud “{destroy} --provider lab/cloud”",
+        self.assertIn(f"run “{destroy} --provider lab”; to destroy tazlab-cloud, run “{destroy} --provider lab/cloud”",
                       self.castello("move", "--to", "cloud", "--yes", *on_lab(), code=1).err)
         self.castello("destroy", "--yes", *IN_THE_CLOUD)
         self.assertEqual(self.bench.control(request="status")["aws"], [])
@@ -108,9 +108,9 @@ class BothSkies(SampleCase):
         self.assertRegex(stuck, f"“{destroy} --without-data --provider lab/cloud”.*at-cloud.*“castello deploy {self.castle} --provider lab”")
         self.castello("set", "groups.worker.instanceType", "t3a.xlarge")
         moved = self.castello("move", "--to", "cloud", "--yes", *on_lab())
-        self.assertIn("lives as tazlab-cloud", moved.out)
-        self.assertRegex(moved.err, r"Traefik answers at \S+\.elb\..*ready pods: page.example.org.*does not trust")
-        self.assertNotIn("switched off", self.castello("move", "--to", "cloud", *on_lab()).out)
+        self.assertIn("now runs under the name tazlab-cloud", moved.out)
+        self.assertRegex(moved.err, r"Traefik responds at \S+\.elb\..*ready pods: page.example.org.*does not trust")
+        self.assertNotIn("powered off", self.castello("move", "--to", "cloud", *on_lab()).out)
         self.assertEqual({vm["host"] for vm in self.bench.control(request="status")["vms"]}, {"eu-central-1a"})
 
 

@@ -56,7 +56,7 @@ class ComeAndGo(SampleCase):
         self.bench.keep_flux_release()
         written = []
         for _ in range(2):  # the second time nothing changes
-            self.assertNotIn("eft alone", self.ok(self.keyed("generate", first)).err)
+            self.assertNotIn("not overwritten", self.ok(self.keyed("generate", first)).err)
             written.append({path: path.read_bytes() for path in folder.rglob("*") if path.is_file()})
         self.assertTrue(written[0])
         self.assertEqual(written[0], written[1])
@@ -64,7 +64,7 @@ class ComeAndGo(SampleCase):
         self.ok(self.bench.run("set", first, "sources.fluxReleases", "https://127.0.0.1:1/flux"))
         told = self.ok(self.keyed("generate", first)).err
         self.assertIn("“flux bootstrap” write", told)
-        self.assertNotIn("No longer part", told)
+        self.assertNotIn("no longer generates", told)
         exported = self.ok(self.keyed("secrets", "export", first)).out
         self.assertIn("trustdinfo:", exported)
         clear = self.bench.folder / "secrets.yaml"
@@ -80,7 +80,7 @@ class ComeAndGo(SampleCase):
                 self.assertNotIn(value, bundle)
         third = self.castle_with_operator("third")
         told = self.ok(self.keyed("secrets", "import", third, second.parent / "talos" / "secrets.sops.yaml"))
-        self.assertNotIn("in clear", told.out)
+        self.assertNotIn("in plaintext", told.out)
         self.assertEqual(self.ok(self.keyed("secrets", "export", third)).out, exported)
         refused = self.keyed("secrets", "import", second, clear)
         self.assertEqual(refused.code, 1)

@@ -16,7 +16,7 @@ class DoctorCommand(SampleCase):
 
     def test_tells_when_applications_answer(self):
         outcome = self.ok(self.bench.run("flux", "doctor", self.tree))
-        self.assertRegex(outcome.out, r"Nothing found.\n(.*\n)* +\d:\d\d  app-blog, after infra-metallb → ")
+        self.assertRegex(outcome.out, r"No problems found.\n(.*\n)* +\d:\d\d  app-blog, after its dependencies infra-metallb → ")
 
     def test_names_file_and_line(self):
         (self.tree / "apps/base/kustomization.yaml").write_text("resources:\n- gone.yaml\n")
@@ -27,7 +27,7 @@ class DoctorCommand(SampleCase):
                          ["flux-path", "apps", "apps/base/kustomization.yaml", 2])
 
     def test_refuses_what_is_no_repository(self):
-        self.assertIn("no Kustomization", self.ok(self.bench.run("flux", "doctor", self.tree / "apps"), 1).err)
+        self.assertIn("no Flux Kustomization", self.ok(self.bench.run("flux", "doctor", self.tree / "apps"), 1).err)
         self.assertIn("clusters/other", self.ok(self.bench.run("flux", "doctor", self.tree, "clusters/other"), 1).err)
 
 

@@ -71,19 +71,19 @@ class EtcdRescue(SampleCase):
         self.lose("controlplane-3")
         refused = self.ok(self.bench.run("recover", self.castle, *on_lab()), 1)
         self.assertIn("--yes", refused.err)
-        self.assertIn("controlplane-1 is wiped", refused.out)
-        with self.recovering_until("come from"):
+        self.assertIn("controlplane-1 will be wiped", refused.out)
+        with self.recovering_until("downloading the etcd data"):
             pass
-        with self.recovering_until("without its data", speed=5):
+        with self.recovering_until("without its etcd data", speed=5):
             second = self.ok(self.bench.run("recover", self.castle, "--yes", "--provider", "lab"), 1)
             self.assertIn("another run of this castle is in progress", second.err)
-        for moment in ("take the snapshot", "come up"):
+        for moment in ("uploading the snapshot", "etcd to start"):
             with self.recovering_until(moment):
                 pass
         if any(self.bench.folder.rglob("recovery.json")):  # else a kill came too late, and that run ended it
             self.ok(self.bench.run("recover", self.castle, "--yes", *on_lab()))
         again = self.ok(self.bench.run("recover", self.castle, "--yes", *on_lab()), 1)
-        self.assertIn("nothing is to be recovered", again.err)
+        self.assertIn("needs no recovery", again.err)
         self.ok(self.bench.run("deploy", self.castle, "--yes", *on_lab()))
         for machine in self.ok(self.bench.run("status", self.castle, "--json", *on_lab())).json()["machines"]:
             self.assertTrue(machine["ready"], machine)

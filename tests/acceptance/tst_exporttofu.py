@@ -48,7 +48,7 @@ class ExportTofu(SampleCase):
         variables.write_text(variables.read_text().replace("4GiB", "6GiB"))
         outcome = self.export()
         self.assertEqual(outcome.json()["leftAlone"], ["castle.auto.tfvars"])
-        self.assertIn("groups.controlplane.memory is 6GiB there and 4GiB in the castle", outcome.err)
+        self.assertIn("groups.controlplane.memory is 6GiB in the OpenTofu file and 4GiB in the castle", outcome.err)
 
     def test_3_names_the_rights_of_a_token(self):
         commands = self.ok(self.bench.run("provider", "commands", self.castle, "--for", "tofu")).out

@@ -18,7 +18,7 @@ CASES = SHARED / "findings/cases"
 VALIDATED = {
     "01": (0, "needs the extension siderolabs/tailscale"),
     "02": (1, r"access token(?s:.*)\$\(secret:patch-NAME\)"),
-    "06": (1, "write ssh://git@git.home.arpa/me/fleet.git"),
+    "06": (1, "use ssh://git@git.home.arpa/me/fleet.git"),
     "07": (0, "valid"),
     "08": (0, "valid"),
     "09": (1, r"(?s)(typographic quotes.*){3}"),
@@ -29,7 +29,7 @@ VALIDATED = {
     "14": (0, "valid"),
     "15": (0, "fetches shop without its login"),
     "16": (0, "valid"),
-    "18": (0, "but not Flux; set cluster.proxy"),
+    "18": (0, "but not to Flux; set cluster.proxy"),
     "20": (1, "aliases expand to more than"),
 }
 # The cases only propose these keys.
@@ -68,7 +68,7 @@ class FieldCases(SampleCase):
 
     def test_04_a_missing_gateway_is_reported(self):
         outcome, castle = self.imported("04")
-        self.assertIn("no gateway is known", outcome.out)
+        self.assertIn("no gateway was found", outcome.out)
         self.assertIn("have no gateway", repr(self.ok(self.bench.run("validate", castle))))
 
     def test_05_a_makefile_is_skipped(self):
@@ -92,7 +92,7 @@ class FieldCases(SampleCase):
 
     def test_17_a_helmfile_installs_before_flux(self):
         folder = self.case("17")
-        self.assertIn("Nothing found", self.ok(self.bench.run("flux", "doctor", "17")).out)  # by a relative path
+        self.assertIn("No problems found", self.ok(self.bench.run("flux", "doctor", "17")).out)  # by a relative path
         shutil.rmtree(folder / "bootstrap")
         self.assertIn("flux-definition-order", self.ok(self.bench.run("flux", "doctor", folder), 2).out)
 

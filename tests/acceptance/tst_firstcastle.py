@@ -100,12 +100,12 @@ class FirstCastle(SampleCase):
 
     def test_9_adopts_only_what_it_is_told_to(self):
         refused = self.ok(self.bench.run("adopt", self.castle, "worker-2", "421", "--yes", *on_lab()), 1)
-        self.assertIn("no VM 421 in sight", refused.err)  # in no pool of the castle
+        self.assertIn("VM 421 does not exist or is not visible", refused.err)  # in no pool of the castle
         unasked = self.ok(self.bench.run("adopt", self.castle, "worker-1", "900", *on_lab()), 1)
         self.assertIn("--yes", unasked.err)
         self.assertFalse(self.machines()["worker-1"]["exists"])
         adopted = self.ok(self.bench.run("adopt", self.castle, "worker-1", "900", "--yes", *on_lab()))
-        self.assertIn("VM 900 is worker-1 now", adopted.out)
+        self.assertIn("VM 900 is now machine worker-1", adopted.out)
         self.assertEqual(self.machines()["worker-1"]["vmid"], 900)
         self.assertIn("5 to create, 1 to change", self.ok(self.bench.run("plan", self.castle, *on_lab()), 2).out)
         self.ok(self.bench.run("destroy", self.castle, "--yes", *on_lab()))

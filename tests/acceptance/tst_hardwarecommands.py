@@ -67,7 +67,7 @@ class HardwareCommands(SampleCase):
         self.ok(self.bench.run("set", self.castle, "groups.gpu.dataDisks.library.size", "10GiB"))
         self.ok(self.bench.run("deploy", self.castle, "--yes", *on_lab()))
         before = self.castle.read_text()
-        self.assertIn("cannot migrate live", self.ok(self.bench.run("migrate", self.castle, "gpu-1", "pve2", *on_lab()), 1).out)
+        self.assertIn("cannot be live-migrated", self.ok(self.bench.run("migrate", self.castle, "gpu-1", "pve2", *on_lab()), 1).out)
         self.assertIn("cp-1, gpu-1", self.ok(self.bench.run("migrate", self.castle, "gpu", "pve2", *on_lab()), 1).err)
         self.assertEqual(self.castle.read_text(), before)
 
@@ -87,7 +87,7 @@ class HardwareCommands(SampleCase):
     def test_one_file_is_not_uploaded_as_two_images(self):
         (self.bench.folder / "nocloud-amd64.qcow2").write_text("image")
         refused = self.ok(self.bench.run("images", "add", self.castle, "nocloud-amd64.qcow2", *on_lab()), 1)
-        self.assertIn("different images", refused.err)
+        self.assertIn("different Talos images", refused.err)
 
     def test_the_opentofu_project_imports_as_the_same_hardware(self):
         self.ok(self.bench.run("export", "tofu", self.castle, "--out", "project", "--provider", "lab", "--offline"))

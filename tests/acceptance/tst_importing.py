@@ -103,7 +103,7 @@ class Importing(SampleCase):
     def test_the_key_of_sops_opens_several_documents_with_comments(self):
         castle = self.bench.folder / "opened.castle.yaml"
         refused = self.ok(self.bench.run("import", SAMPLES / "encrypted", "--out", castle, "--keys", "environment"), 1)
-        self.assertIn("none of your age identities opens", refused.err)
+        self.assertIn("none of your age identities can decrypt", refused.err)
         told = self.ok(self.bench.run("import", SAMPLES / "encrypted", "--out", castle,
                                       SOPS_AGE_KEY_FILE=str(SAMPLES / "encrypted.key")))
         for kept in ("hostname: oak", "b.lan", "ZONE: cellar"):

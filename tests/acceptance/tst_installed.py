@@ -67,7 +67,7 @@ class Installed(SampleCase):
                                           CASTELLO_PASSPHRASE="a passphrase")
         read_until(terminal, "not shown")
         os.write(terminal, b"canary\n")
-        self.assertNotIn("canary", read_until(terminal, "Kept in").string)
+        self.assertNotIn("canary", read_until(terminal, "Stored the secret in").string)
         os.write(terminal, b"shown again\n")
         read_until(terminal, "shown again")
 

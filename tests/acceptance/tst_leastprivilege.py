@@ -40,7 +40,7 @@ class LeastPrivilege(SampleCase):
                     self.withhold(place, privilege)
                     outcome = self.bench.run("deploy", self.castle, "--yes", *on_lab())
                     self.assertNotEqual(outcome.code, 0, outcome)
-                    lacks = re.findall(r"lacks ([\w., ]+?) on (/[^\s:]+)", outcome.out + outcome.err)
+                    lacks = re.findall(r"lacks ([\w., ]+?) on the path (/[^\s:]+)", outcome.out + outcome.err)
                     self.assertEqual(lacks, [(privilege, named)], outcome)
                     self.assertIn("pveum acl modify " + named, outcome.out + outcome.err)
                     changes = self.bench.lab("status", "--json").json()["requests"]["changes"]
@@ -52,7 +52,7 @@ class LeastPrivilege(SampleCase):
         self.withhold("/nodes", "Sys.AccessNetwork")
         outcome = self.bench.run("deploy", self.castle, "--yes", *on_lab())
         self.assertEqual(outcome.code, 0, outcome)
-        self.assertIn("has no right to let pve fetch images", outcome.out + outcome.err)
+        self.assertIn("lacks the privilege to download images on pve", outcome.out + outcome.err)
         changes = self.bench.lab("status", "--json").json()["requests"]["changes"]
         self.assertEqual((changes.get("POST upload"), changes.get("POST download-url")), (1, None), changes)
 

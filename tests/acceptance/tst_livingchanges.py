@@ -42,7 +42,7 @@ class LivingChanges(SampleCase):
         plan = self.plan()
         self.assertIn("0 to create, 6 to change, 0 to destroy", plan)
         self.assertIn("memory: 8GiB → 10GiB", plan)
-        self.assertIn("machine config: other values of address", plan)
+        self.assertIn("machine config: changed values in address", plan)
         self.deploy()
         after = self.vms()
         restarted = {name for name, vm in after.items() if vm["since"] != before[name]["since"]}
@@ -111,7 +111,7 @@ class LivingChanges(SampleCase):
         self.ok(self.bench.run("plan", self.castle, "--out", kept, *on_lab()), 2)
         self.set("groups.worker.cores", "6")
         refused = self.ok(self.bench.run("deploy", self.castle, "--plan", kept, *on_lab()), 1)
-        self.assertIn("Make the plan again", refused.err)
+        self.assertIn("Create the plan again", refused.err)
         self.set("groups.worker.cores", "5")
         self.ok(self.bench.run("deploy", self.castle, "--plan", kept, *on_lab()))
         self.assertEqual(int(self.config("worker-1")["cores"]), 5)

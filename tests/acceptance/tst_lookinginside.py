@@ -117,7 +117,7 @@ class LookingInside(SampleCase):
         self.assertEqual((ran.stdout, ran.returncode), (b"a\n", 3))
         self.assertIn(b"ls: not found", ran.stderr)
         self.assertEqual(self.shell("echo", "--help", "--version").stdout, b"--help --version\n")
-        self.assertIn(b"small images have no shell", self.shell("bash").stderr)
+        self.assertIn(b"minimal images often have no shell", self.shell("bash").stderr)
 
     def test_4_shell_gives_the_terminal_back(self):
         ours, theirs = pty.openpty()
@@ -148,8 +148,8 @@ class LookingInside(SampleCase):
         deadline = time.monotonic() + 90
         while page() in (first, ""):
             self.assertLess(time.monotonic(), deadline)
-        self.assertIn("name another one", self.castello("forward", "blog", f"{port}:80", code=1).err)
-        self.assertIn("is no port", self.castello("forward", "blog", "http", code=1).err)
+        self.assertIn("choose another port", self.castello("forward", "blog", f"{port}:80", code=1).err)
+        self.assertIn("is not a valid port", self.castello("forward", "blog", "http", code=1).err)
         self.end(forward)
 
     def test_5_operations_ask_first(self):

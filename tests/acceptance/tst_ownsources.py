@@ -31,7 +31,7 @@ class OwnSources(SampleCase):
         self.set("secrets.operators", self.castello("identity", "show").out.split())
         self.set("sources.imageFactory", lab["factoryUrl"])
         self.own.write_text(self.own.read_text().replace("192.168.1.", "127.77.1."))  # a plan knocks at them
-        self.assertIn("Image Factory could not be asked", self.plan())
+        self.assertIn("Image Factory could not be queried", self.plan())
 
         server = lab["factoryUrl"].removeprefix("https://")
         self.set("sources.authorities", {server: lab["authority"]})
@@ -45,7 +45,7 @@ class OwnSources(SampleCase):
 
         self.set("sources.authorities", {})
         self.assertIn(lab["factoryUrl"] + "/image/", self.castello("images", "add", self.own).out)
-        self.assertIn("is not the file", self.castello("images", "add", self.own, self.own, code=1).err)
+        self.assertIn("is not the image file", self.castello("images", "add", self.own, self.own, code=1).err)
         image = self.bench.folder / "nocloud-amd64.qcow2"
         image.write_bytes(b"QFI\xfb" + bytes(1000))
         self.castello("images", "add", self.own, image)
@@ -56,7 +56,7 @@ class OwnSources(SampleCase):
         self.assertIn("pvesm free local:import/talos-v1.13.9", self.castello("images", "prune", self.own, "--yes", code=1).err)
 
         self.set("sources.credentials", {server: "registry"})
-        self.assertIn("has no entry “registry”", self.plan())
+        self.assertIn("has no credentials entry “registry”", self.plan())
         self.keys["CASTELLO_SECRET_REGISTRY"] = "robot:CANARY\nfor harbor.lan:443"
         self.assertIn("harbor.lan:443", self.plan())
         self.keys["CASTELLO_SECRET_REGISTRY"] = "robot:CANARY"

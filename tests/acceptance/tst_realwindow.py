@@ -69,7 +69,7 @@ class RealWindow(unittest.TestCase):
         self.screen.find("No problems: this castle can be planned and deployed.", "label")
 
     def test_5_previews_a_machine(self):
-        self.screen.click("Bring all into view")  # the Problems panel has covered the workers
+        self.screen.click("Zoom to fit the whole diagram")  # the Problems panel has covered the workers
         self.screen.click("Worker worker-2", "list item")
         self.screen.click("YAML", "page tab")
         self.screen.find("worker-2.yaml", "label")

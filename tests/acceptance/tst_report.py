@@ -31,7 +31,7 @@ class Reports(SampleCase):
         self.ok(self.bench.lab("reset", "8.4"))
         self.bench.control(request="scenario", scenario={"faults": [
             {"task": "qmcreate", "fault": "full-storage", "seconds": 9000}]})
-        self.fails_and_is_replayed("no space left")
+        self.fails_and_is_replayed("The storage is full")
 
     def test_a_right_that_is_missing(self):
         self.bench.control(request="withhold", path="/nodes", privilege="Sys.Audit")
@@ -64,7 +64,7 @@ class Reports(SampleCase):
             self.assertIn(said, shown)
         for hidden in ("CANARY", str(self.bench.folder), self.bench.control(request="credentials")["token"].split("=")[1]):
             self.assertFalse(hidden in shown)
-        self.assertIn("is there already", self.ok(self.bench.run("report", self.castle, "--yes", *on_lab()), 1).err)
+        self.assertIn("already exists", self.ok(self.bench.run("report", self.castle, "--yes", *on_lab()), 1).err)
 
 
 if __name__ == "__main__":

@@ -27,7 +27,7 @@ class RisingWithData(SampleCase):
         for key, value in (("groups.controlplane.count", "1"), ("groups.worker.count", "1"), ("components.longhorn.replicas", "1"),
                            ("components.backups", "{target: 's3://castles@garage/tazlab/', endpoint: 'https://s3.lan'}")):
             self.ok(self.bench.run("set", self.castle, key, value))
-        self.assertIn("every claim begins empty", self.castello("deploy", "--yes").out)
+        self.assertIn("all volumes start empty", self.castello("deploy", "--yes").out)
         self.push_an_application()
         self.ok(self.bench.run(*on_lab("flux", "reconcile", self.castle)))  # by itself, Flux fetches once a minute
         self.assertEqual(self.fates("--destroy"), {"shop/data": "backed-up"})
@@ -55,11 +55,11 @@ class RisingWithData(SampleCase):
         [volume] = self.castello("backups", "--json").json()["volumes"]
         self.castello("restore", "shop/data", volume["backups"][0]["name"], "--yes")
         self.assertNotEqual(self.castello("backups", "--json").json()["volumes"][0]["volume"], volume["volume"])
-        self.assertIn("Talos answers there", self.castello("out-of-service", "worker-1", "--host-is-off", "--yes", code=1).err)
+        self.assertIn("the machine's Talos API still responds", self.castello("out-of-service", "worker-1", "--host-is-off", "--yes", code=1).err)
 
         self.ok(self.bench.lab("mishap", "backup-target-away"))
-        self.assertIn("it has no claim", self.castello("plan", "--destroy", code=2).out)
-        self.assertIn("what was written since is lost", self.castello("destroy", "--without-data", "--yes").out)
+        self.assertIn("it has no PVC", self.castello("plan", "--destroy", code=2).out)
+        self.assertIn("data written since then is lost", self.castello("destroy", "--without-data", "--yes").out)
         self.assertEqual(self.fates(), {"shop/data": "restored"})
 
 

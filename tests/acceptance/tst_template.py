@@ -71,7 +71,7 @@ class Template(SampleCase):
         self.assertEqual(outcome.code, 1)
         self.assertIn("metadata.lifetime", outcome.err)
         self.ok(self.bench.run("set", self.castle, "metadata.lifetime", "7d"))
-        self.assertIn("nothing was done", self.ok(self.bench.run(*expired)).out)
+        self.assertIn("so it was not destroyed", self.ok(self.bench.run(*expired)).out)
         self.assertEqual(len(self.status()["vms"]), 7)
 
     def test_5_destroy_leaves_the_template_byte_for_byte(self):
@@ -95,7 +95,7 @@ class Template(SampleCase):
         self.bench.control(request="withhold", path=f"/vms/{vmid}", privilege="VM.Clone")
         outcome = self.bench.run("deploy", self.castle, "--yes", *on_lab())
         self.assertNotEqual(outcome.code, 0, outcome)
-        self.assertIn(f"lacks VM.Clone on /vms/{vmid}", outcome.out + outcome.err)
+        self.assertIn(f"lacks VM.Clone on the path /vms/{vmid}", outcome.out + outcome.err)
         self.assertIn(f"pveum acl modify /vms/{vmid}", outcome.out + outcome.err)
 
 

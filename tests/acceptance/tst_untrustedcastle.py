@@ -77,7 +77,7 @@ class UntrustedCastle(unittest.TestCase):
         for link in (checksums, tofu / "README.md"):
             link.unlink()
             link.symlink_to(outside / "new.txt")
-            self.assertIn("leads out of", self.castello(*export, code=1).err)
+            self.assertIn("points outside", self.castello(*export, code=1).err)
             self.assertFalse((outside / "new.txt").exists())
             link.unlink()
 
@@ -129,7 +129,7 @@ class UntrustedCastle(unittest.TestCase):
         original, copy = self.repository / "original.castle.yaml", self.repository / "copy.castle.yaml"
         self.bench.run("new", original)
         self.set(original, "components.backups", {"target": "nfs://nas.lan:/castle"})
-        self.assertIn("a folder of their own", self.bench.run("new", copy, "--from", original).out)
+        self.assertIn("backups in a separate folder", self.bench.run("new", copy, "--from", original).out)
         self.assertRegex(copy.read_text(), "nfs://nas.lan:/castle/castle-[0-9a-f]{8}")
 
 

@@ -41,10 +41,10 @@ class Upgrading(SampleCase):
         self.set(cluster_etcdSnapshotInterval="1d")
         shutil.rmtree(next(self.bench.folder.rglob("backups/etcd")))  # the upgrade has just taken one
         self.assertIn("etcd snapshot saved", self.ok(self.bench.run(*on_lab("upkeep", self.castle))).out)
-        self.assertIn("Nothing is due", self.ok(self.bench.run(*on_lab("upkeep", self.castle))).out)
+        self.assertIn("No scheduled maintenance is due", self.ok(self.bench.run(*on_lab("upkeep", self.castle))).out)
         export = ("talosconfig", self.castle, "--provider", "lab", "--out", "my.talosconfig")
         self.ok(self.bench.run(*export))
-        self.assertIn("is there already", self.ok(self.bench.run(*export), 1).err)
+        self.assertIn("already exists", self.ok(self.bench.run(*export), 1).err)
         self.assertRegex(self.bench.run(*on_lab("health", self.castle, "--all")).out, r"my.talosconfig.*364 days left")
 
 

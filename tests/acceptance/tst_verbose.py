@@ -48,7 +48,7 @@ class Verbose(SampleCase):
             report = {name: archive.extractfile(name).read().decode() for name in archive.getnames()}
         for line in (r"proxmox: POST \S+/qemu -> 200 \(\d+ ms\)", r"talos: Bootstrap \S+ -> Ok", r"kubernetes: GET \S+/nodes -> 200",
                      r"git: push main -> ok", r"imagefactory: POST \S+/schematics", r"aws: RunInstances \S+ -> 200",
-                     r"run: \S+ running the Talos API"):
+                     r"run: \S+ running waiting for the Talos API"):
             self.assertRegex(self.output, line)
             self.assertRegex(log, line)
         self.assertIn("aws: TerminateInstances", report["castello.log"])

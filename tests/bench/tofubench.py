@@ -44,7 +44,7 @@ def tell(name: str, value: float, unit: str, bar: float | None = None) -> None:
 
 def main() -> None:
     if missing():
-        sys.exit(f"not on the PATH: {', '.join(missing())}; HACKING.md says where they come from")
+        sys.exit(f"not on the PATH: {', '.join(missing())}; CONTRIBUTING.md says where they come from")
     rounds = [(seconds_until_ready(False), seconds_until_ready(True)) for _ in range(ROUNDS)]
     ours, theirs = (statistics.median(times) for times in zip(*rounds, strict=True))
     tell("deploy", ours, "s")

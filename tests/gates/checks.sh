@@ -60,6 +60,7 @@ check_sources() {
     check_one "the macOS bundle check finds Homebrew" python3 -B tests/packaging/tst_macbundle.py
     check_one "workflows (actionlint)" lint_workflows
     check_one "translations are complete" translations_here
+    check_one "plain English (dialect.py)" python3 -B tests/gates/dialect.py
 }
 
 check_build() {

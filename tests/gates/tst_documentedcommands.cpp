@@ -48,7 +48,7 @@ void TestDocumentedCommands::nothingHarmfulIsDocumented()
         {u"docs"_s, u"backends"_s, u"app"_s, u"model"_s, u"qml"_s, u"tests"_s}, {u"*.md"_s});
     documents += castello::test::sourceFiles(
         {u"docs"_s, u"resources"_s}, {u"*.html"_s, u"*.json"_s, u"*.yaml"_s});
-    documents += {u"README.md"_s, u"HACKING.md"_s, u"SECURITY.md"_s, u"ARCHITECTURE.md"_s};
+    documents += {u"README.md"_s, u"CONTRIBUTING.md"_s, u"SECURITY.md"_s, u"ARCHITECTURE.md"_s};
     QStringList found;
     for (const QString &document : std::as_const(documents)) {
         const QString text = castello::test::linesOf(document).join(u'\n');

@@ -28,7 +28,7 @@ constexpr auto kExceptions = std::to_array<Exception>({
     {"app/cli/showstatus.cpp", 2, "so has `status --json`"},
     {"app/window/commands/canvascommands.cpp", 1, "settings hold shortcuts by this id"},
     {"backends/providers/credentials.cpp", 1, "`secret allow` without a port means 8006"},
-    {"app/cli/commandhelp.cpp", 6, "the one table of commands has Proxmox's and the lab's"},
+    {"app/cli/commandhelp.cpp", 1, "the help's first sentence names the providers"},
     {"model/generate/tofu/tofuvariables.cpp", 1, "a map whose keys are a person's"},
     {"model/validate/clearsecrets.cpp", 1, "a token is a secret in any castle"},
 });
@@ -36,7 +36,7 @@ constexpr auto kExceptions = std::to_array<Exception>({
 bool isAtHome(const QString &file)
 {
     return file.contains(u"/proxmox/") || file.contains(u"/lab/") || file.endsWith(u"/lab.cpp")
-        || file.startsWith(u"model/import/");
+        || file.startsWith(u"model/import/") || file.startsWith(u"app/cli/help/");
 }
 
 /// Names and texts count; comments may give examples.

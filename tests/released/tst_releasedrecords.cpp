@@ -59,7 +59,8 @@ private Q_SLOTS:
         const VolumeList list = readVolumeList(text).value();
         QCOMPARE(list.volumes.value(0).backup, u"backup-b20b87f2d8c839c0"_s);
         QCOMPARE(list.volumes.value(0).targetName(), u"default"_s);
-        QCOMPARE(writeVolumeList(list), text);
+        const auto afterComment = [](const QByteArray &all) { return all.mid(all.indexOf('\n')); };
+        QCOMPARE(afterComment(writeVolumeList(list)), afterComment(text));
     }
 
     void aSnapshotIsFoundByItsDescription()

@@ -82,8 +82,8 @@ inline HealthNews failureOf(const HealthNews &first, const QString &id)
     using namespace Qt::StringLiterals;
     HealthItem item = *std::ranges::find(first.changes.changed, id, &HealthItem::id);
     item.set(HealthState::Failed, u"Broken"_s, u"<b>bold</b>"_s, {u"It broke."_s, u"Mend it."_s});
-    item.consequence = u"It does not answer."_s;
-    return {first.report, u"1 thing needs attention."_s, {{item}, {}}};
+    item.consequence = u"It does not respond."_s;
+    return {first.report, u"1 item needs attention."_s, {{item}, {}}};
 }
 
 } // namespace castello::test

@@ -27,8 +27,9 @@ Async<int> backups(Arguments arguments, const Console *console, std::stop_token 
         for (const VolumeBackup &backup : all) {
             console->print(u"  %1  %2"_s.arg(
                                backup.time.toLocalTime().toString(u"yyyy-MM-dd HH:mm"), backup.name)
-                + (foreign.contains(backup.name) ? u"  "_s + Text::tr("(may be of another cluster)")
-                                                 : QString()));
+                + (foreign.contains(backup.name)
+                        ? u"  "_s + Text::tr("(this backup may belong to another cluster)")
+                        : QString()));
             lines.append(QJsonObject {{u"name"_s, backup.name},
                 {u"time"_s, backup.time.toUTC().toString(Qt::ISODate)},
                 {u"foreign"_s, foreign.contains(backup.name)}});
@@ -42,7 +43,7 @@ Async<int> backups(Arguments arguments, const Console *console, std::stop_token 
             {u"backups"_s, lines}});
     }
     if (claims.isEmpty()) {
-        console->print(Text::tr("No claim has a volume of Longhorn."));
+        console->print(Text::tr("No PVC has a Longhorn volume."));
     }
     console->printJson({{u"volumes"_s, json}});
     co_return 0;
@@ -54,7 +55,7 @@ Async<int> backup(Arguments arguments, const Console *console, std::stop_token s
     QString last;
     const steps::Say say = [console, &last](const QString &condition) {
         if (std::exchange(last, condition) != condition) {
-            console->note(Text::tr("Waiting for %1", "what a step waits for").arg(condition));
+            console->note(condition);
         }
     };
     CASTELLO_CO_TRY(made, backUpNow(site, arguments.positional.value(1), say, stop));
@@ -62,7 +63,8 @@ Async<int> backup(Arguments arguments, const Console *console, std::stop_token s
     bool hasFailed = made.gitTrouble.has_value();
     for (const auto &[claim, result] : std::as_const(made.claims)) {
         if (result) {
-            console->print(Text::tr("Backed up %1 as %2.").arg(claim, result->name));
+            console->print(Text::tr("Backed up the PVC %1; the backup's name is %2.")
+                    .arg(claim, result->name));
             json.append(QJsonObject {{u"claim"_s, claim},
                 {u"name"_s, result->name},
                 {u"time"_s, result->time.toUTC().toString(Qt::ISODate)}});
@@ -73,7 +75,7 @@ Async<int> backup(Arguments arguments, const Console *console, std::stop_token s
         }
     }
     if (made.claims.isEmpty()) {
-        console->print(Text::tr("No claim has a volume of Longhorn."));
+        console->print(Text::tr("No PVC has a Longhorn volume."));
     }
     if (made.gitTrouble) {
         console->note(u"castello: "_s + made.gitTrouble->toString());

@@ -21,7 +21,7 @@ Async<bool> isTimeOver(SitePointer site, const Console *console, std::stop_token
     const Castle &castle = site->castle;
     if (!castle.lifetime) {
         co_return failure(ErrorCode::InvalidInput,
-            Text::tr("%1 has no lifetime; write one, for example metadata.lifetime: 12h")
+            Text::tr("%1 has no lifetime; set one, for example metadata.lifetime: 12h")
                 .arg(castle.name));
     }
     CASTELLO_CO_TRY(cluster, observe(site, {}, stop));
@@ -29,16 +29,17 @@ Async<bool> isTimeOver(SitePointer site, const Console *console, std::stop_token
     const auto end = endOfLife(*site, ownership);
     if (!end && !(ownership.ours.isEmpty() && ownership.unfinished.isEmpty())) {
         co_return failure(ErrorCode::NotFound,
-            Text::tr("the machines of %1 do not tell since when they are there; destroy it without "
-                     "--expired")
+            Text::tr("the creation time of the machines of %1 is unknown; destroy the cluster "
+                     "without --expired")
                 .arg(castle.name));
     }
     if (!end) {
-        console->print(Text::tr("%1 is not there: there is nothing to destroy").arg(castle.name));
+        console->print(
+            Text::tr("%1 is not deployed: there is nothing to destroy").arg(castle.name));
         co_return false;
     }
     if (*end > QDateTime::currentDateTimeUtc()) {
-        console->print(Text::tr("%1 expires on %2: nothing was done")
+        console->print(Text::tr("The cluster %1 does not expire until %2, so it was not destroyed")
                 .arg(castle.name, QLocale().toString(end->toLocalTime(), QLocale::ShortFormat)));
         co_return false;
     }

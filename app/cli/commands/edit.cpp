@@ -49,7 +49,7 @@ Async<int> setValue(Arguments arguments, const Console *console, std::stop_token
     if (!hadErrors && hasErrors(document->diagnostics())) {
         co_return failure(ErrorCode::InvalidInput,
             QCoreApplication::translate(
-                "castello::cli", "that would make %1 wrong; nothing was written")
+                "castello::cli", "this change would make %1 invalid; nothing was written")
                 .arg(path));
     }
     if (const auto saved = document->save(path); !saved) {
@@ -63,7 +63,8 @@ Async<int> newCastle(Arguments arguments, const Console *console, std::stop_toke
     const QString path = arguments.positional.first();
     if (QFileInfo::exists(path)) {
         co_return failure(ErrorCode::Conflict,
-            QCoreApplication::translate("castello::cli", "%1 exists; name a file that does not")
+            QCoreApplication::translate(
+                "castello::cli", "%1 already exists; choose another file name")
                 .arg(path));
     }
     const QString source
@@ -87,13 +88,12 @@ Async<int> newCastle(Arguments arguments, const Console *console, std::stop_toke
         co_return std::unexpected(saved.error());
     }
     console->print(QCoreApplication::translate("castello::cli",
-        "Wrote %1 with the identity %2. Change addresses, hosts and storages to yours, then: "
-        "castello validate %1")
+        "Wrote %1 with the castle ID %2. Change the addresses, hosts and storages to match your "
+        "environment, then run: castello validate %1")
             .arg(path, id));
     if (!target->isEmpty()) {
-        console->print(
-            Text::tr("Its backups go to a folder of their own, %1. On NFS or SMB, create "
-                     "that folder before you deploy.")
+        console->print(Text::tr("The new castle stores its backups in a separate folder, %1. On "
+                                "NFS or SMB, create that folder before you deploy.")
                 .arg(*target));
     }
     co_return 0;

@@ -57,7 +57,7 @@ Async<int> snapshot(Arguments arguments, const Console *console, std::stop_token
     CASTELLO_CO_TRY(site, openFiles(arguments, *std::move(opened), stop));
     const auto say = [console](const QString &machine, qint64 bytes) {
         if (bytes == 0) {
-            console->note(Text::tr("Waiting for the snapshot of %1").arg(machine));
+            console->note(Text::tr("Waiting for the etcd snapshot from %1").arg(machine));
         }
     };
     CASTELLO_CO_TRY(cluster, locate(site, stop));
@@ -66,12 +66,12 @@ Async<int> snapshot(Arguments arguments, const Console *console, std::stop_token
             .arg(QDir::toNativeSeparators(kept.backup.path),
                 QLocale().formattedDataSize(kept.backup.bytes)));
     if (!arguments.target.isLab()) {
-        console->print(
-            Text::tr("An operator opens it by hand: age -d -i IDENTITY-FILE %1 > etcd.db")
+        console->print(Text::tr("To decrypt the snapshot manually, use an operator's age identity: "
+                                "age -d -i IDENTITY-FILE %1 > etcd.db")
                 .arg(localShellWord(QDir::toNativeSeparators(kept.backup.path))));
     }
     for (const QString &name : std::as_const(kept.deleted)) {
-        console->print(Text::tr("Deleted, since there are newer ones: %1").arg(name));
+        console->print(Text::tr("Deleted an older snapshot: %1").arg(name));
     }
     console->printJson(toJson(kept));
     co_return 0;
@@ -103,7 +103,7 @@ Async<int> recover(Arguments arguments, const Console *console, std::stop_token 
     console->print(
         Remedy(Text::tr("To create the missing control planes and wait for the cluster, run"),
             site->suggest(Suggestion::Deploy))
-            .after(Text::tr("etcd is back.")));
+            .after(Text::tr("etcd has been recovered.")));
     const QStringList workers = workersToRestart(recovery);
     if (!workers.isEmpty()) {
         console->print(Text::tr("The workers still cache objects that are newer than the snapshot. "

@@ -26,19 +26,19 @@ Async<int> exportTofuProject(Arguments arguments, const Console *console, std::s
         ? writeTofu(std::make_shared<Cluster>(site), folder, stop)
         : exportTofu(site, folder, stop);
     CASTELLO_CO_TRY(written, std::move(writing));
-    console->print(Text::tr("The OpenTofu project of %1 lies in %2; begin with its README.md.")
+    console->print(Text::tr("Wrote the OpenTofu project for %1 to %2; start with its README.md.")
             .arg(site->castle.name, folder));
     if (written.living > 0) {
-        console->print(
-            Text::tr("Its first apply takes over %n machine(s).", nullptr, written.living));
+        console->print(Text::tr(
+            "The first “tofu apply” imports %n existing machine(s).", nullptr, written.living));
     }
     if (arguments.target.isLab()) {
-        console->print(Text::tr(
-            "It is for the lab: after “tofu init”, run “castello lab exec -- tofu plan” there."));
+        console->print(Text::tr("This project targets the simulated lab: in its folder, run “tofu "
+                                "init”, then “castello lab exec -- tofu plan”."));
     }
     if (!written.leftAlone.isEmpty()) {
-        console->note(Text::tr(
-            "somebody changed these files of the OpenTofu project, so they stay as they are: %1")
+        console->note(Text::tr("these files of the OpenTofu project were edited outside Castello, "
+                               "so they are not overwritten: %1")
                 .arg(written.leftAlone.join(", "_L1)));
     }
     for (const QString &remark : std::as_const(written.remarks)) {

@@ -68,7 +68,7 @@ Async<int> order(
     QString last;
     const auto say = [console, &last](const QString &condition) {
         if (condition != last) {
-            console->note(Text::tr("Waiting for %1").arg(condition));
+            console->note(condition);
         }
         last = condition;
     };
@@ -118,7 +118,7 @@ Async<int> fluxDoctor(Arguments arguments, const Console *console, std::stop_tok
     CASTELLO_CO_TRY(files, fetchWorkloads(site, stop));
     if (files.branch.isEmpty()) {
         co_return failure(ErrorCode::NotFound,
-            Text::tr("the workloads repository is empty; deploy first, or name the folder that "
+            Text::tr("the workloads repository is empty; deploy first, or specify the folder that "
                      "the generate command writes"));
     }
     co_return showDoctor(*console,
@@ -143,14 +143,15 @@ Async<int> deployKey(Arguments arguments, const Console *console, std::stop_toke
     CASTELLO_CO_TRY(keys, ensureFluxKeys(site, {}, stop));
     const QString remote = site->castle.gitops.workloads->remote;
     if (keys.deployKey.isEmpty()) {
-        console->print(Text::tr("%1 is read without a key.").arg(remote));
+        console->print(Text::tr("Flux does not need a deploy key to read %1.").arg(remote));
         co_return 0;
     }
     console->note(followsImages(site->castle)
-            ? Text::tr("Register this key at %1, to read and to write; the cluster has its other "
-                       "half:")
+            ? Text::tr("Add this deploy key to %1 with read and write access; the cluster has the "
+                       "private key:")
                   .arg(remote)
-            : Text::tr("Register this key at %1, to read only; the cluster has its other half:")
+            : Text::tr("Add this deploy key to %1 with read-only access; the cluster has the "
+                       "private key:")
                   .arg(remote));
     console->print(QString::fromUtf8(keys.deployKey));
     co_return 0;
@@ -163,8 +164,9 @@ Async<int> identityCluster(Arguments arguments, const Console *console, std::sto
         site, openWithFlux(arguments, console, stop, openFiles, Plan::Purpose::Destroy));
     CASTELLO_CO_TRY(recipient, ensureClusterIdentity(site, stop));
     if (site->castle.secrets.cluster != recipient) {
-        console->note(Text::tr("Set secrets.cluster of the castle to this recipient; then the "
-                               "cluster opens what is encrypted for it, and nothing else:"));
+        console->note(Text::tr(
+            "Set secrets.cluster in the castle file to this age recipient (public key). The "
+            "cluster can then decrypt only the secrets that are encrypted for this recipient:"));
     }
     console->print(recipient);
     co_return 0;

@@ -63,8 +63,9 @@ Result<UsageSeries> findUsage(
         }
     }
     return failureWithRemedy(ErrorCode::NotFound,
-        Text::tr("Nothing called “%1” was measured").arg(name),
-        {Text::tr("To list what is, run"), SuggestedCommand {Suggestion::TopOfAll, scope}});
+        Text::tr("No usage data was found for “%1”").arg(name),
+        {Text::tr("To list all machines and pods that have resource usage data, run"),
+            SuggestedCommand {Suggestion::TopOfAll, scope}});
 }
 
 } // namespace
@@ -146,7 +147,7 @@ Async<int> top(Arguments arguments, const Console *console, std::stop_token stop
         });
         if (current.isEmpty() && name.isEmpty()) {
             return failure(ErrorCode::Unreachable,
-                Text::tr("No kubelet reports usage.") + u' ' + news.summary);
+                Text::tr("No kubelet reports resource usage.") + u' ' + news.summary);
         }
         if (name.isEmpty()) {
             showUsage(*console, current, arguments.isAll);
@@ -177,8 +178,8 @@ Async<int> logs(Arguments arguments, const Console *console, std::stop_token sto
     }
     if (arguments.isPrevious && !hasPreviousRun(*source)) {
         co_return failure(ErrorCode::InvalidInput,
-            Text::tr("only a container has a previous run; a machine forgets its logs when it "
-                     "restarts"));
+            Text::tr("only containers have logs of a previous run; the logs of a machine are lost "
+                     "when it restarts"));
     }
     const QString name = source->toString();
     if (name != arguments.positional.at(1)) {
@@ -194,7 +195,7 @@ Async<int> logs(Arguments arguments, const Console *console, std::stop_token sto
     listener.onBreak = [console](const std::optional<Error> &why) {
         console->note(why
                 ? Text::tr("The log was interrupted; reconnecting: %1").arg(why->toString())
-                : Text::tr("The log resumed."));
+                : Text::tr("The log stream resumed."));
     };
     const LogOrder order {
         *source, arguments.tail.value_or(kUsualTail), arguments.follows, arguments.isPrevious};

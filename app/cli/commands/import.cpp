@@ -20,22 +20,22 @@ Async<int> importFiles(Arguments arguments, const Console *console, std::stop_to
 {
     if (arguments.positional.isEmpty() && arguments.cluster.isEmpty()) {
         co_return failure(ErrorCode::InvalidInput,
-            Text::tr(
-                "name the files or the folder of a cluster, or a talosconfig with --from-cluster"));
+            Text::tr("specify the cluster's configuration files or their folder, or a talosconfig "
+                     "with --from-cluster"));
     }
     CASTELLO_CO_TRY(access, openImportAccess(arguments, stop));
     CASTELLO_CO_TRY(imported, runImport(arguments.positional, arguments.cluster, access, stop));
     auto document = CastleDocument::fromText(imported.text);
     if (!document.castle()) {
         co_return failure(ErrorCode::Unexpected,
-            Text::tr("what was read makes no castle; please report it"),
+            Text::tr("the import did not produce a valid castle; please report this as a bug"),
             document.diagnostics().isEmpty() ? QString() : document.diagnostics().first().summary);
     }
     const QString path = arguments.output.isEmpty() ? document.castle()->name + u".castle.yaml"_s
                                                     : arguments.output;
     if (QFileInfo::exists(path)) {
-        co_return failure(
-            ErrorCode::Conflict, Text::tr("%1 exists; name another file with --out").arg(path));
+        co_return failure(ErrorCode::Conflict,
+            Text::tr("%1 already exists; choose another file with --out").arg(path));
     }
     const QString id = QUuid::createUuid().toString(QUuid::WithoutBraces);
     if (const auto edited = document.set(u"metadata.id"_s, id); !edited) {
@@ -57,7 +57,8 @@ Async<int> importFiles(Arguments arguments, const Console *console, std::stop_to
         int(std::ranges::fold_left(document.castle()->groups, 0, [](int sum, const Group &group) {
             return sum + machineCount(group);
         }))).arg(path));
-    console->print(Text::tr("Before a deploy, look at what was assumed and left out."));
+    console->print(
+        Text::tr("Before you deploy, review the settings that the import assumed or left out."));
     console->printJson({{u"file"_s, path},
         {u"leftBehind"_s, left},
         {u"notes"_s, importNotesToJson(imported.notes)}});

@@ -21,14 +21,15 @@ Async<int> identityNew(Arguments arguments, const Console *console, std::stop_to
     CASTELLO_CO_TRY(present, readOperatorIdentities(*keys));
     if (!present.isEmpty()) {
         co_return failure(ErrorCode::Conflict,
-            Text::tr("%1 holds an operator's identity already; “castello identity show” prints its "
-                     "recipient. Replacing it would lock you out of your castles")
+            Text::tr("%1 already contains an operator's age identity; “castello identity show” "
+                     "prints its recipient (public key). Replacing the identity would lock you out "
+                     "of your castles")
                 .arg((*keys)->description()));
     }
     CASTELLO_CO_TRY(identity, makeOperatorIdentity(*keys));
-    console->note(
-        Text::tr("Kept in %1 as “%2”. Make a copy of that entry in a safe place: whoever loses "
-                 "it loses the castles' secrets. Recipient:")
+    console->note(Text::tr(
+        "Stored the age identity in %1 as “%2”. Back up this entry in a safe place: without it, "
+        "you cannot decrypt the secrets of your castles. Recipient (public key):")
             .arg((*keys)->description(), kOperatorIdentityName));
     console->print(identity.recipient().toString());
     co_return 0;
@@ -43,7 +44,8 @@ Async<int> identityShow(Arguments arguments, const Console *console, std::stop_t
     CASTELLO_CO_TRY(identities, readOperatorIdentities(*keys));
     if (identities.isEmpty()) {
         co_return failure(ErrorCode::NotFound,
-            Text::tr("%1 holds no operator's identity; “castello identity new” makes one")
+            Text::tr("%1 does not contain an operator's age identity; create one with “castello "
+                     "identity new”")
                 .arg((*keys)->description()));
     }
     for (const AgeIdentity &identity : std::as_const(identities)) {
@@ -59,14 +61,15 @@ Async<int> secretSet(Arguments arguments, const Console *console, std::stop_toke
     if (!keys) {
         co_return std::unexpected(keys.error());
     }
-    const auto value = readSecretLine(Text::tr("%1 (not shown):").arg(name));
+    const auto value = readSecretLine(Text::tr("Value of the secret %1 (not shown):").arg(name));
     if (!value) {
         co_return std::unexpected(value.error());
     }
     CASTELLO_CO_TRY(servers, storeSecret(*keys, name, *value));
-    console->print(Text::tr("Kept in %1 as “%2”.").arg((*keys)->description(), name));
+    console->print(Text::tr("Stored the secret in %1 as “%2”.").arg((*keys)->description(), name));
     if (!servers.isEmpty()) {
-        console->print(Text::tr("As before it is for %1 only.").arg(servers.join(u", "_s)));
+        console->print(
+            Text::tr("As before, this secret may be sent only to %1.").arg(servers.join(u", "_s)));
     }
     co_return 0;
 }
@@ -80,7 +83,7 @@ Async<int> secretAllow(Arguments arguments, const Console *console, std::stop_to
         co_return std::unexpected(keys.error());
     }
     CASTELLO_CO_CHECK(allowServer(*keys, name, QUrl(url)));
-    console->print(Text::tr("Castles may send “%1” to %2 now.").arg(name, url));
+    console->print(Text::tr("Castles may now send the secret “%1” to %2.").arg(name, url));
     co_return 0;
 }
 
@@ -92,7 +95,7 @@ Async<int> secretRemove(Arguments arguments, const Console *console, std::stop_t
         co_return std::unexpected(keys.error());
     }
     CASTELLO_CO_CHECK((*keys)->remove(name));
-    console->print(Text::tr("“%1” is not in %2 any more.").arg(name, (*keys)->description()));
+    console->print(Text::tr("Removed the secret “%1” from %2.").arg(name, (*keys)->description()));
     co_return 0;
 }
 

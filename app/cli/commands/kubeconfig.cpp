@@ -21,10 +21,11 @@ Result<int> handOut(
     }
     if (QFileInfo::exists(path)) { // and may lead to other clusters
         return failure(ErrorCode::Conflict,
-            Text::tr("%1 is there already; name another file, or delete it first").arg(path));
+            Text::tr("%1 already exists; choose another file, or delete this one first").arg(path));
     }
     return saveExport(site.stateFolder, path, config.content).transform([&] {
-        console.print(Text::tr("Saved to %1, for you alone to read.").arg(path));
+        console.print(
+            Text::tr("Saved the client configuration to %1, readable only by you.").arg(path));
         return 0;
     });
 }

@@ -58,7 +58,7 @@ Result<int> readVmid(const QString &text)
     const int vmid = text.toInt(&isNumber);
     if (!isNumber) {
         return failure(
-            ErrorCode::InvalidInput, Text::tr("“%1” is no VMID; write a number").arg(text));
+            ErrorCode::InvalidInput, Text::tr("“%1” is not a VMID; use a number").arg(text));
     }
     return vmid;
 }
@@ -69,12 +69,14 @@ Async<int> labStatus(Arguments, const Console *console, std::stop_token stop)
 {
     const auto lab = co_await connectToLab(labFolder(), stop);
     if (!lab) {
-        console->print(Text::tr("The lab does not run; a rehearsal starts it."));
+        console->print(
+            Text::tr("The simulated lab is not running; “castello rehearse” starts it."));
         console->printJson({{u"running"_s, false}});
         co_return 0;
     }
     CASTELLO_CO_TRY(status, lab->status(stop));
-    console->print(Text::tr("The lab is running at %1 times real time; its Proxmox is %2")
+    console->print(
+        Text::tr("The lab is running at %1 times real time; its simulated Proxmox VE is at %2")
             .arg(status.speed)
             .arg(status.url));
     for (const LabVm &vm : status.vms) {
@@ -100,14 +102,14 @@ Async<int> labStop(Arguments, const Console *console, std::stop_token stop)
 {
     const auto lab = co_await connectToLab(labFolder(), stop);
     if (!lab && lab.error().code == ErrorCode::Unreachable) {
-        console->print(Text::tr("The lab does not run."));
+        console->print(Text::tr("The lab is not running."));
         co_return 0;
     }
     if (!lab) {
         co_return std::unexpected(lab.error());
     }
     CASTELLO_CO_CHECK(lab->stop(stop));
-    console->print(Text::tr("The lab has ended."));
+    console->print(Text::tr("The lab has stopped."));
     co_return 0;
 }
 
@@ -161,7 +163,8 @@ Async<int> labAws(Arguments arguments, const Console *console, std::stop_token s
     CASTELLO_CO_TRY(lab, connectToLab(labFolder(), stop));
     CASTELLO_CO_CHECK(
         lab.setAwsHabit(arguments.positional.first(), arguments.positional.last(), stop));
-    console->print(Text::tr("So it is until “castello lab reset”."));
+    console->print(
+        Text::tr("This setting of the simulated AWS applies until you run “castello lab reset”."));
     co_return 0;
 }
 
@@ -169,7 +172,8 @@ Async<int> labPush(Arguments arguments, const Console *console, std::stop_token 
 {
     CASTELLO_CO_TRY(lab, connectToLab(labFolder(), stop));
     CASTELLO_CO_CHECK(lab.pushImage(arguments.positional.first(), stop));
-    console->print(Text::tr("The lab's registry has %1.").arg(arguments.positional.first()));
+    console->print(
+        Text::tr("Added the image %1 to the lab's registry.").arg(arguments.positional.first()));
     co_return 0;
 }
 
@@ -186,7 +190,7 @@ Async<int> labAddVm(Arguments arguments, const Console *console, std::stop_token
     vm.isRunning = true;
     CASTELLO_CO_TRY(lab, startLab(labFolder(), {}, stop));
     CASTELLO_CO_CHECK(lab.addVm(vm, stop));
-    console->print(Text::tr("VM %1 (%2) is in the lab.").arg(vm.vmid).arg(vm.name));
+    console->print(Text::tr("Added VM %1 (%2) to the lab.").arg(vm.vmid).arg(vm.name));
     co_return 0;
 }
 
@@ -209,7 +213,7 @@ Async<int> labMishap(Arguments arguments, const Console *console, std::stop_toke
     CASTELLO_CO_TRY(lab, connectToLab(labFolder(), stop));
     CASTELLO_CO_CHECK(
         lab.addMishap(arguments.positional.first(), arguments.positional.value(1), stop));
-    console->print(Text::tr("“castello health FILE --provider lab” shows what comes of it."));
+    console->print(Text::tr("To see the effect, run “castello health FILE --provider lab”."));
     co_return 0;
 }
 
@@ -221,13 +225,17 @@ Async<int> labOutage(Arguments arguments, const Console *console, std::stop_toke
     const std::chrono::seconds duration(text.toInt(&isNumber));
     if (!isNumber || duration < std::chrono::seconds::zero()) {
         co_return failure(ErrorCode::InvalidInput,
-            Text::tr("“%1” is no number of seconds; write one, or 0 for good").arg(text));
+            Text::tr(
+                "“%1” is not a number of seconds; use a whole number, or 0 to keep the host off")
+                .arg(text));
     }
     CASTELLO_CO_TRY(lab, connectToLab(labFolder(), stop));
     CASTELLO_CO_CHECK(lab.loseHost(host, duration, stop));
     console->print(duration == std::chrono::seconds::zero()
-            ? Text::tr("%1 is off, and stays so.").arg(host)
-            : Text::tr("%1 is off; it comes back in %n second(s).", nullptr, int(duration.count()))
+            ? Text::tr("The simulated host %1 is powered off and will stay off.").arg(host)
+            : Text::tr("The simulated host %1 is powered off; it will start again in %n second(s).",
+                  nullptr,
+                  int(duration.count()))
                   .arg(host));
     co_return 0;
 }

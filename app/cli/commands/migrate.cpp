@@ -62,7 +62,7 @@ Result<void> requireOnlyMigration(
     if (std::ranges::any_of(plan.steps, isUnrelated)) {
         return failureWithRemedy(ErrorCode::Conflict,
             Text::tr("The castle has other changes that are not deployed; nothing was done"),
-            {Text::tr("Deploy them first"), deploy});
+            {Text::tr("Deploy the pending changes first"), deploy});
     }
     return {};
 }

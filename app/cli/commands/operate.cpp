@@ -37,7 +37,7 @@ Result<Operation> operationOf(const Arguments &arguments)
         arguments.isHostOff};
     if (!isNumber || operation.replicas < 0) {
         return failure(ErrorCode::InvalidInput,
-            Text::tr("“%1” is no number of replicas; write 0 or more").arg(replicas));
+            Text::tr("“%1” is not a valid number of replicas; use 0 or more").arg(replicas));
     }
     return operation;
 }

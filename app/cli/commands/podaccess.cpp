@@ -73,7 +73,8 @@ Result<ForwardOrder> forwardOrderOf(const Arguments &arguments)
         parts.size() == 2 ? parts.first().toUShort() : quint16(0)};
     if (!ports.isEmpty() && (order.port == 0 || (parts.size() > 1 && order.localPort == 0))) {
         return failure(ErrorCode::InvalidInput,
-            Text::tr("“%1” is no port; write 8080, or 9000:8080 to choose the local one too")
+            Text::tr("“%1” is not a valid port; use a form such as 8080, or 9000:8080 to also "
+                     "choose the local port")
                 .arg(ports));
     }
     return order;
@@ -92,7 +93,8 @@ Async<int> shell(Arguments arguments, const Console *console, std::stop_token st
     const std::function<void(const LogSource &, ChannelSocket *)> use
         = [&](const LogSource &container, ChannelSocket *channels) {
               if (hasTerminal) {
-                  console->note(Text::tr("In %1; what you change here is gone with the pod.")
+                  console->note(Text::tr("Connected to %1; changes that you make in the container "
+                                         "are lost when the pod is deleted.")
                           .arg(container.toString()));
                   passTerminalSize(channels);
               }

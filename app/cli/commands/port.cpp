@@ -21,12 +21,12 @@ std::unexpected<Error> missingCloud(const Castle &castle, const QString &provide
 {
     if (const QStringList clouds = cloudsOf(castle); !clouds.isEmpty()) {
         return failure(ErrorCode::InvalidInput,
-            Text::tr("“%1” is no cloud of the castle; write one of: %2")
+            Text::tr("“%1” is not a cloud provider of this castle; use one of: %2")
                 .arg(provider, clouds.join(", "_L1)));
     }
     return failure(ErrorCode::InvalidInput,
-        Text::tr("the castle has no cloud “%1”; add to its providers: %1: {type: aws, region: "
-                 "eu-central-1}")
+        Text::tr("the castle has no cloud provider “%1”; add this under providers: %1: {type: aws, "
+                 "region: eu-central-1}")
             .arg(castle.providers.contains(provider) ? u"cloud"_s : provider));
 }
 
@@ -40,8 +40,8 @@ Result<QString> sourceOfMove(const Castle &castle, const Arguments &arguments)
         : clouds.first();
     if (castleAt(castle, source) == castleAt(castle, arguments.destination)) {
         return failure(ErrorCode::InvalidInput,
-            Text::tr("a move goes between a cloud and the castle's other providers; --provider "
-                     "says where it lives now, and is “lab” for a rehearsal"));
+            Text::tr("a cluster can move only between a cloud and the castle's other providers; "
+                     "use --provider to specify where it runs now (“lab” for a rehearsal)"));
     }
     return source;
 }
@@ -50,16 +50,18 @@ QString headingOf(
     MoveStage stage, const MoveOutlook &outlook, const Site &source, const Site &target)
 {
     if (stage == MoveStage::Departure) {
-        return (outlook.carriesData ? Text::tr("1 of 3: back up %1, and switch its machines off")
-                                    : Text::tr("1 of 3: switch the machines of %1 off"))
+        return (outlook.carriesData
+                ? Text::tr("1 of 3: back up the old cluster %1, and switch its machines off")
+                : Text::tr("1 of 3: switch the machines of the old cluster %1 off"))
             .arg(source.castle.name);
     }
     if (stage == MoveStage::Arrival) {
-        return (outlook.carriesData ? Text::tr("2 of 3: deploy %1, and restore")
-                                    : Text::tr("2 of 3: deploy %1"))
+        return (outlook.carriesData
+                ? Text::tr("2 of 3: deploy the new cluster %1, and restore the backups")
+                : Text::tr("2 of 3: deploy the new cluster %1"))
             .arg(target.castle.name);
     }
-    return Text::tr("3 of 3: destroy %1").arg(source.castle.name);
+    return Text::tr("3 of 3: destroy the old cluster %1").arg(source.castle.name);
 }
 
 Async<SitePointer> siteFor(
@@ -138,13 +140,16 @@ Async<int> moveCastle(Arguments arguments, const Console *console, std::stop_tok
         co_return end.transform([](Workflow::End) { return 1; });
     }
     CASTELLO_CO_TRY(there, locate(target, stop));
-    console->print(Text::tr("Done: the castle lives as %1.").arg(target->castle.name));
+    console->print(Text::tr(
+        "Done: the cluster was moved to the other provider, and now runs under the name %1.")
+            .arg(target->castle.name));
     if (target->castle.components.traefik) {
         const auto address = target->castle.components.traefik->address;
         console->print(target->castle.replica || address
-                ? Text::tr("Point the applications' names at %1.")
+                ? Text::tr("Point the DNS records of your applications to %1.")
                       .arg(address ? address->toString() : there->castle.cluster.endpoint.host())
-                : Text::tr("Point the applications' names home again."));
+                : Text::tr("Point the DNS records of your applications back to the on-premises "
+                           "cluster."));
     }
     co_return 0;
 }

@@ -23,8 +23,8 @@ Async<int> rehearse(Arguments arguments, const Console *console, std::stop_token
     }
     CASTELLO_CO_TRY(site, openSite(arguments, *std::move(opened), stop));
     console->note(QCoreApplication::translate("castello::cli",
-        "Rehearsal of %1: simulated machines behind the real protocols, at %2 times real time. "
-        "Nothing leaves this computer.")
+        "Rehearsal of %1: the machines are simulated, use the real protocols, and run at %2 times "
+        "real time. Nothing leaves this computer.")
             .arg(site->castle.name)
             .arg(site->speed));
     CASTELLO_CO_TRY(code, runSite(site, DeployOptions(), true, console, stop));

@@ -28,7 +28,7 @@ Async<int> report(Arguments arguments, const Console *console, std::stop_token s
         = arguments.output.isEmpty() ? castle.name + u"-report.tar.gz"_s : arguments.output;
     if (QFileInfo::exists(path)) {
         co_return failure(ErrorCode::Conflict,
-            Text::tr("%1 is there already; name another file with --out").arg(path));
+            Text::tr("%1 already exists; choose another file with --out").arg(path));
     }
     Result<SitePointer> site = std::unexpected(opened.error_or(Error()));
     if (opened) {
@@ -41,11 +41,11 @@ Async<int> report(Arguments arguments, const Console *console, std::stop_token s
         shown.insert(QString::fromUtf8(name), QString::fromUtf8(content));
     }
     console->printJson({{u"files"_s, shown}});
-    console->note(
-        Text::tr("That is the whole report. What looks like a secret was taken out; names and "
-                 "addresses of your machines and servers were not. It is sent nowhere."));
+    console->note(Text::tr(
+        "This is the complete report. Text that looks like a secret was removed; the names and "
+        "addresses of your machines and servers were not. The report is not sent anywhere."));
     if (!arguments.isConfirmed) {
-        if (const auto consent = console->confirm(Text::tr("Write it? Type yes:"), u"yes"_s);
+        if (const auto consent = console->confirm(Text::tr("Save the report? Type yes:"), u"yes"_s);
             !consent) {
             co_return std::unexpected(consent.error());
         }
@@ -54,7 +54,7 @@ Async<int> report(Arguments arguments, const Console *console, std::stop_token s
         co_return writeFailure(
             written.error(), ErrorCode::InvalidInput, Text::tr("%1 cannot be written").arg(path));
     }
-    console->print(Text::tr("The report is %1.").arg(path));
+    console->print(Text::tr("Saved the report to %1.").arg(path));
     console->printJson({{u"report"_s, path}});
     co_return 0;
 }

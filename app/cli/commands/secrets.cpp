@@ -20,8 +20,7 @@ Async<int> secretsImport(Arguments arguments, const Console *console, std::stop_
     }
     if ((arguments.positional.size() == 2) != arguments.cluster.isEmpty()) {
         co_return failure(ErrorCode::InvalidInput,
-            Text::tr(
-                "name either the file with the secrets, or a talosconfig with --from-cluster"));
+            Text::tr("specify either the secrets file, or a talosconfig with --from-cluster"));
     }
     const QString source = arguments.positional.value(1, arguments.cluster);
     CASTELLO_CO_TRY(site, openFiles(arguments, *std::move(opened), stop));
@@ -39,12 +38,13 @@ Async<int> secretsImport(Arguments arguments, const Console *console, std::stop_
         co_return std::unexpected(Error(bundle.error()).within(source));
     }
     CASTELLO_CO_CHECK(adoptSecrets(site, *bundle, stop));
-    console->print(Text::tr("The castle has the cluster's secrets now, encrypted, in %1.")
-            .arg(bundlePath(*site)));
+    console->print(
+        Text::tr("The cluster's secrets are now stored, encrypted, in %1.").arg(bundlePath(*site)));
     if (arguments.cluster.isEmpty() && !file.wasEncrypted && QFileInfo(source).isFile()
         && !source.startsWith("/dev/"_L1)) {
-        console->print(
-            Text::tr("They are in clear in %1: keep it where nobody else reads it.").arg(source));
+        console->print(Text::tr("%1 still contains the secrets in plaintext: store that file where "
+                                "nobody else can read it.")
+                .arg(source));
     }
     co_return 0;
 }
@@ -59,7 +59,7 @@ Async<int> secretsExport(Arguments arguments, const Console *console, std::stop_
     CASTELLO_CO_TRY(hasSecrets, loadAccess(site, stop));
     if (!hasSecrets) {
         co_return failure(ErrorCode::NotFound,
-            Text::tr("there are no secrets at %1; the first deploy makes them")
+            Text::tr("there are no secrets at %1; the first deploy creates them")
                 .arg(bundlePath(*site)));
     }
     const Secret text = writeSecretsYaml(site->access().bundle);

@@ -34,7 +34,7 @@ Async<int> upkeep(Arguments arguments, const Console *console, std::stop_token s
             {u"failed"_s, chore.hasFailed}});
     }
     if (chores.isEmpty()) {
-        console->print(Text::tr("Nothing is due."));
+        console->print(Text::tr("No scheduled maintenance is due."));
     }
     console->printJson({{u"chores"_s, json}});
     co_return std::ranges::any_of(chores, &Chore::hasFailed) ? 1 : 0;
@@ -50,7 +50,8 @@ Async<int> versions(Arguments arguments, const Console *console, std::stop_token
     CASTELLO_CO_TRY(published, renewPublishedVersions(site, stop));
     console->print(offerLines(*site, published).join(u'\n'));
     if (arguments.target.isLab()) {
-        console->print(Text::tr("The lab's Image Factory makes its versions up."));
+        console->print(
+            Text::tr("The lab's Image Factory is simulated, and its versions are fictitious."));
     }
     QJsonObject available;
     for (const VersionOffer &offer : versionOffers(site->castle, published)) {

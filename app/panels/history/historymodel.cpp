@@ -190,7 +190,7 @@ QVariant HistoryModel::headerData(int section, Qt::Orientation orientation, int 
     case WhenColumn:
         return tr("When");
     case WhatColumn:
-        return tr("What", "kind of run");
+        return tr("Operation", "kind of run");
     case OutcomeColumn:
         return tr("Outcome");
     case StepsColumn:

@@ -35,8 +35,9 @@ HistoryPanel::HistoryPanel(Workspace *workspace, QWidget *parent)
     m_unfinished->tell(u"warning"_s,
         IconTint::Warning,
         {tr("The last run did not finish"),
-            tr("Resume checks the state, shows what is left, asks, and continues.")});
-    QPushButton *resume = m_unfinished->addButton(u"historyResume"_s, tr("Re&sume…"));
+            tr("Resume checks the current state, shows the remaining steps, and continues after "
+               "you confirm.")});
+    QPushButton *resume = m_unfinished->addButton(u"historyResume"_s, tr("Re&sume the run…"));
     connect(resume, &QPushButton::clicked, &workspace->run, &RunController::resume);
     auto *page = new QWidget;
     auto *column = new QVBoxLayout(page);
@@ -47,7 +48,8 @@ HistoryPanel::HistoryPanel(Workspace *workspace, QWidget *parent)
     m_pages->addWidget(page);
     m_pages->addWidget(m_empty);
     m_empty->tell(tr("No run yet"),
-        tr("Every deploy and destroy of this castle is kept here, with how long each step took."));
+        tr("Every deploy and destroy of this castle is recorded here, with the duration of each "
+           "step."));
     connect(&m_reading, &QFutureWatcher<QList<RunRecord>>::finished, this, [this] {
         showRuns(m_reading.result());
     });

@@ -20,7 +20,7 @@ ExtensionsDialog::ExtensionsDialog(Workspace *workspace, const FormField &field,
     : FormDialog(parent,
           u"extensionsDialog"_s,
           tr("Extensions of %1").arg(field.target.owner),
-          tr("Machines that already run get a change by a rolling upgrade."),
+          tr("Changes reach running machines through a rolling upgrade."),
           tr("Apply"))
     , m_chosen(fieldText(
           workspace->session.document().value().value_or(YamlValue()), field.target.paths.first())
@@ -62,12 +62,13 @@ void ExtensionsDialog::askFactory(Workspace *workspace)
 {
     const Castle castle = workspace->session.castle();
     if (castle.sources.isOffline && castle.sources.imageFactory.isEmpty()) {
-        m_source->setText(tr("The castle is offline, so this is Castello's own list."));
+        m_source->setText(
+            tr("The castle is set to offline, so Castello's built-in list is shown."));
         return;
     }
     const SiteEnvironment environment = workspace->access.environment;
     const QString version = castle.versions.talos;
-    m_source->setText(tr("Asking the Image Factory…"));
+    m_source->setText(tr("Querying the Image Factory…"));
     m_job.start<Offers>(
         [=](const std::stop_token &stop) {
             return listOfferedExtensions(castle, environment, stop);
@@ -76,16 +77,16 @@ void ExtensionsDialog::askFactory(Workspace *workspace)
             if (offers) {
                 showOffers(*offers);
             }
-            m_source->setText(offers
-                    ? tr("The Image Factory's list for Talos %1.").arg(version)
-                    : tr("The Image Factory did not answer, so this is Castello's own list."));
+            m_source->setText(offers ? tr("The Image Factory's list for Talos %1.").arg(version)
+                                     : tr("The Image Factory did not respond, so Castello's "
+                                          "built-in list is shown."));
         });
 }
 
 void ExtensionsDialog::showOffers(Offers offers)
 {
     for (const QString &name : std::as_const(m_chosen)) {
-        offers.insert(name, offers.value(name, tr("Not in this list")));
+        offers.insert(name, offers.value(name, tr("Not a listed extension")));
     }
     QStringList names = offers.keys();
     std::ranges::stable_partition(

@@ -85,7 +85,7 @@ FieldRow::FieldRow(const FormField &field, QWidget *parent)
     m_reset->setObjectName(u"reset."_s + field.id);
     m_reset->setIcon(icon(u"undo"_s, IconTint::Muted));
     m_reset->setAutoRaise(true);
-    m_reset->setAccessibleName(tr("Reset %1").arg(field.label));
+    m_reset->setAccessibleName(tr("Reset the field %1").arg(field.label));
     m_error->setObjectName(u"error."_s + field.id);
     auto *line = new QHBoxLayout;
     line->setSpacing(Theme::instance()->smallGap());
@@ -119,10 +119,11 @@ void FieldRow::showOrigin(bool isSet)
     const SchemaField &schema = m_field.target.field;
     const bool isInherited = !m_field.inheritedFrom.isEmpty();
     m_reset->setVisible(isSet && isInherited && !schema.isRequired);
-    m_reset->setToolTip(tr("Back to %1 of %2").arg(m_field.inherited, m_field.inheritedFrom));
-    m_origin->setText(isSet
-            ? tr("only here; %1 in %2").arg(m_field.inherited, m_field.inheritedFrom)
-            : tr("inherited from %1").arg(m_field.inheritedFrom));
+    m_reset->setToolTip(
+        tr("Reset to %1, inherited from %2").arg(m_field.inherited, m_field.inheritedFrom));
+    m_origin->setText(isSet ? tr("overrides the value %1 inherited from %2")
+                                  .arg(m_field.inherited, m_field.inheritedFrom)
+                            : tr("inherited from %1").arg(m_field.inheritedFrom));
     m_origin->setVisible(isInherited && m_field.inherited.size() > 0);
 }
 

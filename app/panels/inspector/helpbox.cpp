@@ -38,7 +38,7 @@ void HelpBox::explain(const SchemaField &field)
 {
     QStringList sentences {field.description};
     if (field.minimum && field.maximum) {
-        sentences.append(tr("From %1 to %2.").arg(*field.minimum).arg(*field.maximum));
+        sentences.append(tr("Allowed values: %1 to %2.").arg(*field.minimum).arg(*field.maximum));
     }
     if (!field.defaultText.isEmpty() && field.kind != FieldKind::Boolean) {
         const auto choice

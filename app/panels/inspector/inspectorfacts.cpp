@@ -26,9 +26,9 @@ QString talosText(const ObservedMachine &machine)
 {
     switch (machine.stage) {
     case ObservedMachine::Stage::Unreachable:
-        return Text::tr("does not answer");
+        return Text::tr("unreachable");
     case ObservedMachine::Stage::Maintenance:
-        return Text::tr("waits for its config");
+        return Text::tr("waiting for config");
     case ObservedMachine::Stage::Running:
         break;
     }
@@ -111,10 +111,10 @@ QList<InspectorFact> machineFacts(const Castle &castle, const LiveState &live, c
     facts.append({Text::tr("VM"),
         vm ? vmText(*vm)
             : live.isRunning() && live.stateOf(it->id) != ItemState::Planned
-            ? Text::tr("shown when the run has ended")
+            ? Text::tr("the VM ID is shown when the run has ended")
             : it->preferredId.isEmpty()
             ? Text::tr("none yet")
-            : Text::tr("none yet; %1 %2 if that is free")
+            : Text::tr("no VM yet; it will get the %1 %2 if that is free")
                   .arg(kindAt(castle, it->host).words().id, it->preferredId)});
     if (vm) {
         facts += taskFacts(live, vm->host, vm->id);
@@ -131,7 +131,7 @@ QList<InspectorFact> machineFacts(const Castle &castle, const LiveState &live, c
         facts.append({Text::tr("Drift"), differences.join(u'\n')});
     }
     facts += patchFacts(castle, *it);
-    facts.append({Text::tr("Identity"), it->id.toString(), true});
+    facts.append({Text::tr("ID"), it->id.toString(), true});
     return facts;
 }
 
@@ -145,7 +145,7 @@ QList<InspectorFact> hostFacts(const Castle &castle, const LiveState &live, cons
     const QList<Machine> machines = machinesOf(castle);
     const auto count = std::ranges::count(machines, host, &Machine::host);
     QList<InspectorFact> facts {
-        {Text::tr("Machines"), Text::tr("%n drawn here", "machines", int(count))}};
+        {Text::tr("Machines"), Text::tr("%n in this castle", "machines", int(count))}};
     if (live.world() && live.world()->world.hosts.contains(host)) {
         const HostCapacity capacity = live.world()->world.hosts.value(host);
         const QString of = Text::tr("%1 of %2 in use");
@@ -164,8 +164,9 @@ QList<InspectorFact> groupFacts(const Castle &castle, const QString &key)
     if (!group || group->id == group->key) {
         return {};
     }
-    return {
-        {Text::tr("Identity"), Text::tr("%1, from before it was renamed").arg(group->id), true}};
+    return {{Text::tr("ID"),
+        Text::tr("%1, assigned before the group was renamed").arg(group->id),
+        true}};
 }
 
 QList<InspectorFact> castleFacts(
@@ -176,11 +177,11 @@ QList<InspectorFact> castleFacts(
         facts.append({Text::tr("Load balancer"), live.world()->world.endpoint});
     }
     for (const VersionOffer &offer : versionOffers(castle, published)) {
-        facts.append({offer.title, Text::tr("%1 is available").arg(offer.offered)});
+        facts.append({offer.title, Text::tr("version %1 is available").arg(offer.offered)});
     }
-    facts.append({Text::tr("Identity"),
+    facts.append({Text::tr("ID"),
         castle.id ? castle.id->toString(QUuid::WithoutBraces)
-                  : Text::tr("none yet; “Save as” gives one"),
+                  : Text::tr("no ID yet; “Save as” assigns one"),
         true});
     return facts;
 }

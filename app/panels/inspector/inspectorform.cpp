@@ -259,8 +259,8 @@ InspectorForm hostForm(const Castle &castle, const CastleSchema &schema, const H
     form.sections.append({{},
         {FormMaker(castle, schema, host.host)
                 .name(hostPath(host),
-                    Text::tr("The host’s name in %1. Another name means another "
-                             "host: machines that were made on the old one move.")
+                    Text::tr("The host’s name in %1. A different name refers to a different host: "
+                             "machines that were created on the old host are moved.")
                         .arg(kind.title))}});
     const FormMaker maker(castle, schema, host.provider);
     form.sections.append({Text::tr("Provider %1").arg(host.provider), maker.section(provider)});
@@ -271,19 +271,19 @@ QString nameHelp(ItemKind kind)
 {
     switch (kind) {
     case ItemKind::Group:
-        return Text::tr("Machines are called after it: NAME-1, NAME-2. A new name keeps "
-                        "the machines and their addresses; their host names change.");
+        return Text::tr("Machines are named after the group: NAME-1, NAME-2. Renaming the group "
+                        "keeps the machines and their addresses, but changes their host names.");
     case ItemKind::Network:
-        return Text::tr("What groups and providers call this network.");
+        return Text::tr("The name that groups and providers use to refer to this network.");
     case ItemKind::App:
-        return Text::tr("Its namespace on the cluster too. Under a new name it is another "
-                        "application, which does not see what the old one stored.");
+        return Text::tr("The name is also the application’s namespace. Renaming creates a new "
+                        "application, which cannot access the data of the old one.");
     case ItemKind::Chart:
         return Text::tr(
-            "Its release on the cluster, and its namespace unless another is given. Under "
-            "a new name it is installed anew, and does not see what the old one stored.");
+            "The name of the Helm release, and of its namespace unless you set another. Renaming "
+            "installs a new release, which cannot access the data of the old one.");
     default:
-        return Text::tr("What groups call this provider: NAME/HOST.");
+        return Text::tr("The name that groups use to refer to this provider, as in NAME/HOST.");
     }
 }
 
@@ -325,7 +325,7 @@ InspectorForm severalForm(
     InspectorForm form {owner,
         Text::tr("Selection"),
         u"castle"_s,
-        Text::tr("What is changed here is changed in all of them."),
+        Text::tr("Changes apply to all selected items."),
         {{{}, {}}}};
     const auto kind = itemKindAt(paths.first());
     const bool isOneKind = std::ranges::all_of(
@@ -395,9 +395,10 @@ InspectorForm lineForm(const Castle &castle, const CastleSchema &schema, const Q
 {
     const QString owner = itemOf(path);
     InspectorForm form = sectionForm(castle, schema, owner, *itemKindAt(owner));
-    form.title = Text::tr("Line of %1").arg(form.title);
+    form.title = Text::tr("Connection of %1").arg(form.title);
     form.kind.clear();
-    form.description = Text::tr("Removing the line removes this setting.");
+    form.description
+        = Text::tr("Removing this connection from the diagram also removes the setting below.");
     form.sections.first().fields.removeIf([&path](const FormField &field) {
         const QString at = field.target.paths.first();
         return at != path && !at.startsWith(path + u'.');
@@ -416,7 +417,8 @@ InspectorForm formOf(const Castle &castle, const CastleSchema &schema, const QSt
         return {Text::tr("Note or frame"),
             {},
             u"note"_s,
-            Text::tr("It is part of the diagram only. Press F2 on the canvas to edit its text."),
+            Text::tr("A note or frame is part of the diagram only. Press F2 on the canvas to edit "
+                     "its text."),
             {}};
     }
     QStringList present;

@@ -260,8 +260,8 @@ void InspectorPanel::refresh()
     }
     showHeader();
     m_notice->setVisible(!session.document().value());
-    m_notice->setText(tr("The text of the castle cannot be read now. Correct it in Code, "
-                         "then edit here again."));
+    m_notice->setText(
+        tr("The castle file cannot be parsed. Fix it in Code, then continue editing here."));
     for (FieldRow *row : std::as_const(m_rows)) {
         row->showValue(session.document().value());
     }
@@ -426,7 +426,7 @@ void InspectorPanel::showActions()
     m_open->setVisible(paths.size() == 1 && (kind == ItemKind::Machine || kind == ItemKind::Host));
     m_open->setText(providerPageText(*m_workspace, paths.value(0)));
     m_open->setEnabled(page.has_value());
-    m_open->setToolTip(page ? tr("Shows it in the provider's own web interface, in the browser")
+    m_open->setToolTip(page ? tr("Opens this item in the provider's web interface, in your browser")
                             : page.error().message);
     m_duplicate->setVisible(paths.size() == 1 && canBeMany);
     m_remove->setVisible(!paths.isEmpty());
@@ -435,7 +435,7 @@ void InspectorPanel::showActions()
     m_editYaml->setEnabled(canAct);
     m_duplicate->setEnabled(canAct);
     m_remove->setEnabled(canAct);
-    m_remove->setToolTip(tr("Takes %1 out of the castle; can be undone").arg(m_form.title));
+    m_remove->setToolTip(tr("Removes %1 from the castle; can be undone").arg(m_form.title));
     m_duplicate->setToolTip(tr("Duplicates %1").arg(m_form.title));
 }
 

@@ -52,13 +52,14 @@ void openYamlBlock(DocumentSession *session, const QString &item, QWidget *paren
         title,
         Text::tr(
             "This YAML is stored in the castle file as %1, so it must not contain secrets. Changed "
-            "parts are stored without comments; to keep comments, edit the castle file in Code.")
+            "keys are stored without comments; to keep comments, edit the castle file in Code.")
             .arg(path),
         Text::tr("Apply"));
     auto *editor = new TextEditor;
     editor->setObjectName(u"yamlBlockText"_s);
     editor->setAccessibleName(title);
-    editor->setAccessibleDescription(Text::tr("Tab indents. Escape, then Tab leaves the text."));
+    editor->setAccessibleDescription(
+        Text::tr("Tab indents. To leave the editor, press Escape, then Tab."));
     editor->setPlaceholderText(isChart
             ? u"replicaCount: 2"_s
             : u"machine:\n  sysctls:\n    vm.max_map_count: \"262144\""_s);

@@ -51,7 +51,7 @@ YamlTab::YamlTab(PreviewSource *source, const Selection *selection)
     m_code->setAccessibleName(tr("Text of the file"));
     m_code->setLineWrapMode(QPlainTextEdit::WidgetWidth);
     m_code->setDefinition(u"YAML"_s);
-    QPushButton *open = newButton(u"openInCode"_s, tr("Open in Code"), u"link"_s);
+    QPushButton *open = newButton(u"openInCode"_s, tr("Open in Code mode"), u"link"_s);
     setLayout(newColumn(
         {newRow({{m_name, 1}, open}, 8, {16, 4, 8, 4}), {m_code, 1}, new FindBar(m_code, this)},
         0));

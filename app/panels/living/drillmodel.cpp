@@ -61,7 +61,7 @@ QVariant DrillModel::data(const QModelIndex &index, int role) const
 QVariant DrillModel::headerData(int section, Qt::Orientation orientation, int role) const
 {
     return orientation == Qt::Horizontal && role == Qt::DisplayRole
-        ? QStringList {tr("What"), tr("Now"), tr("Over time")}.value(section)
+        ? QStringList {tr("Component"), tr("Now"), tr("State over time")}.value(section)
         : QVariant();
 }
 

@@ -20,37 +20,38 @@ using namespace Qt::StringLiterals;
 QString drillObstacle(const Workspace &workspace)
 {
     if (workspace.access.place() != Place::Lab) {
-        return DrillPanel::tr(
-            "Drills run in the lab only: choose it as the target, and deploy there.");
+        return DrillPanel::tr("Failure drills run only in the simulated lab: choose it as the "
+                              "target, and deploy there.");
     }
-    return workspace.access.castle().replica ? DrillPanel::tr("The lab plays no drills in a cloud.")
-                                             : QString();
+    return workspace.access.castle().replica
+        ? DrillPanel::tr("Failure drills are not available in a simulated cloud.")
+        : QString();
 }
 
 DrillPanel::DrillPanel(Workspace *workspace, QWidget *parent)
     : LivingPanel(workspace,
-          tr("Deploy to the lab; then cut a host's power or crash a machine here, and see what the "
-             "cluster makes of it."),
+          tr("Deploy to the simulated lab. Then cut a host's power or crash a machine here, and "
+             "see how the cluster reacts."),
           parent)
     , m_workspace(workspace)
     , m_kind(new QComboBox)
     , m_target(new QComboBox)
-    , m_start(new QPushButton(tr("Start the drill")))
+    , m_start(new QPushButton(tr("Start the failure drill")))
     , m_model(new DrillModel(this))
-    , m_report(new RowDetails(u"drillReport"_s, tr("Report of the drill")))
+    , m_report(new RowDetails(u"drillReport"_s, tr("Report of the failure drill")))
     , m_job(&workspace->run)
 {
     m_kind->setObjectName(u"drillKind"_s);
     m_kind->addItems({tr("Cut a host's power"),
         tr("Crash a machine"),
         tr("Fill a machine's disk"),
-        tr("Renumber by DHCP"),
+        tr("Simulate new DHCP leases"),
         tr("Lose etcd and recover")}); // as Drill::Kind
     m_target->setObjectName(u"drillTarget"_s);
     m_target->setSizeAdjustPolicy(QComboBox::AdjustToContents);
     m_start->setObjectName(u"drillStart"_s);
     auto *table = new LivingTable(u"drillTable"_s,
-        tr("What is up during the drill"),
+        tr("State of the components during the drill"),
         m_model,
         {u"Longhorn replicas MMMM"_s, u"0 of 3, no quorum"_s, QString()});
     table->setItemDelegateForColumn(DrillModel::CourseColumn, new CourseDelegate(m_model));
@@ -64,7 +65,7 @@ DrillPanel::DrillPanel(Workspace *workspace, QWidget *parent)
     halves->addWidget(m_report);
     halves->setSizes({6000, 4000});
     fill({m_kind, m_target, m_start}, {halves});
-    setSpokenLabel(m_kind, tr("Drill"));
+    setSpokenLabel(m_kind, tr("Failure drill"));
     setSpokenLabel(m_target, tr("Host or machine"));
 
     connect(m_kind, &QComboBox::currentIndexChanged, this, &DrillPanel::listTargets);
@@ -126,7 +127,8 @@ void DrillPanel::start()
     m_named.reset();
     m_attentionBefore = monitor().health()->attentionCount();
     m_model->clear(m_drill.duration + 2min);
-    m_report->tell(titleOf(m_drill), {tr("The report follows when everything is up again.")});
+    m_report->tell(
+        titleOf(m_drill), {tr("The drill's report follows when everything is up again.")});
     const auto tell = m_job.relay<Vitals>([this](const Vitals &sample) { take(sample); });
     m_job.startAt<void>(
         *site,
@@ -152,7 +154,7 @@ void DrillPanel::end(const Result<void> &outcome)
 {
     const QStringList lines = outcome ? drillReport(m_drill, m_model->samples(), m_named)
                                       : QStringList {outcome.error().toString()};
-    m_report->tell(outcome ? titleOf(m_drill) : tr("The drill was not carried out"), lines);
+    m_report->tell(outcome ? titleOf(m_drill) : tr("The failure drill did not run"), lines);
     QAccessibleAnnouncementEvent news(this, lines.join(u' '));
     QAccessible::updateAccessibility(&news);
     showState();
@@ -164,10 +166,9 @@ void DrillPanel::forget()
     m_model->clear();
     const QString obstacle = drillObstacle(*m_workspace);
     m_report->tell(tr("Failure drills"),
-        {obstacle.isEmpty()
-                ? tr("The lab breaks something and repairs it after a while. Nothing real is "
-                     "touched.")
-                : obstacle});
+        {obstacle.isEmpty() ? tr("The lab simulates a failure and repairs it after a while. No "
+                                 "real hardware is affected.")
+                            : obstacle});
     showState();
 }
 

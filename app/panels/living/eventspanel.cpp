@@ -23,7 +23,7 @@ EventsPanel::EventsPanel(Workspace *workspace, QWidget *parent)
           tr("Events"),
           monitor().events(),
           {u"Wed 00:00:00 MM"_s, u"controlplane-1/kubelet"_s, u"FailedScheduling"_s, QString()}))
-    , m_details(new RowDetails(u"eventDetails"_s, tr("The whole event")))
+    , m_details(new RowDetails(u"eventDetails"_s, tr("Event details")))
 {
     m_warnings->setObjectName(u"eventsWarnings"_s);
     m_table->setPlaceholder(tr("No matching events in the last week."));

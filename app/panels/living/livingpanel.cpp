@@ -72,7 +72,7 @@ QCheckBox *LivingPanel::makeScopeBox()
     m_scope = new QCheckBox(this);
     m_scope->setObjectName(u"onlySelected"_s);
     m_scope->setChecked(true);
-    m_scope->setToolTip(tr("Shows only what concerns the item that is selected on the canvas"));
+    m_scope->setToolTip(tr("Shows only entries for the item that is selected on the canvas"));
     const auto follow = [this] {
         const QString path = m_workspace->selection.current();
         m_scope->setText(tr("Only %1").arg(path.section(u'.', -1).replace(u'&', "&&"_L1)));
@@ -122,7 +122,8 @@ void LivingPanel::showPhase()
 {
     const bool isKnown = monitor().health()->rowCount() > 0;
     if (monitor().phase() == CastleMonitor::Phase::Failed) {
-        m_empty->tell(tr("Castello cannot query the castle"), monitor().summary(), tr("Try again"));
+        m_empty->tell(
+            tr("Castello cannot query the cluster"), monitor().summary(), tr("Try again"));
     } else if (!isKnown) {
         m_empty->tell(monitor().summary(), m_purpose);
     }

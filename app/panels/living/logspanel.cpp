@@ -36,7 +36,7 @@ LogsPanel::LogsPanel(Workspace *workspace, QWidget *parent)
     m_choice->setObjectName(u"logSource"_s);
     m_choice->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
     m_previous->setObjectName(u"logPrevious"_s);
-    m_previous->setToolTip(tr("The container's run before its last crash"));
+    m_previous->setToolTip(tr("Shows the container's log from before its last crash"));
     m_pause->setObjectName(u"logPause"_s);
     m_view->setObjectName(u"logText"_s);
     m_view->setAccessibleName(tr("Log"));
@@ -50,7 +50,7 @@ LogsPanel::LogsPanel(Workspace *workspace, QWidget *parent)
     QLineEdit *search = makeSearch(u"logFilter"_s, tr("Show only lines with this text"));
     search->setMaximumWidth(130);
     fill({m_choice, makeScopeBox(), m_previous, search, m_pause, save}, {m_view, m_state});
-    setSpokenLabel(m_choice, tr("Source"));
+    setSpokenLabel(m_choice, tr("Source of the log"));
 
     connect(m_choice, &QComboBox::activated, this, [this](int index) {
         m_wanted = m_sources.at(index);
@@ -153,7 +153,7 @@ void LogsPanel::listSources()
         m_choice->clear();
         for (const LogSource &log : std::as_const(m_sources)) {
             m_choice->addItem(log.kind == LogSource::Kind::Kernel
-                    ? tr("%1 (kernel)").arg(log.machine)
+                    ? tr("%1 (kernel log)").arg(log.machine)
                     : log.toString());
         }
     }
@@ -201,9 +201,9 @@ void LogsPanel::stopReading()
 
 void LogsPanel::showState()
 {
-    const QString text = !m_wanted ? tr("What is selected has no log.")
+    const QString text = !m_wanted ? tr("The selected item has no log.")
         : m_view->isPaused() && m_remark.isEmpty()
-        ? tr("Paused; %n new line(s) wait.",
+        ? tr("Paused; %n new line(s) waiting.",
               nullptr,
               int(std::min<qint64>(m_view->waitingLines(), LogView::kMostLines)))
         : m_remark;

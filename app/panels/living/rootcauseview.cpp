@@ -75,9 +75,10 @@ void RootCauseView::refresh()
         }
     }
     if (groups.size() > kMostCards) {
-        m_cards->addWidget(
-            newParagraph(tr("“All items” lists %n more.", nullptr, int(groups.size() - kMostCards)),
-                u"muted"_s));
+        m_cards->addWidget(newParagraph(tr("The “All items” view lists %n more problem(s).",
+                                            nullptr,
+                                            int(groups.size() - kMostCards)),
+            u"muted"_s));
     }
 }
 
@@ -128,7 +129,8 @@ QWidget *RootCauseView::newCard(const RootCause &group)
     QString since = (item.isSinceExact ? tr("Since %1") : tr("First seen %1"))
                         .arg(m_monitor->timeText(item.since));
     if (!group.effects.isEmpty()) {
-        since += u" · "_s + tr("explains %n other problem(s)", nullptr, int(group.effects.size()));
+        since += u" · "_s
+            + tr("is the cause of %n other problem(s)", nullptr, int(group.effects.size()));
     }
     QFrame *head = newFrame(u"cardHead"_s,
         newRow(
@@ -187,8 +189,8 @@ QLayout *RootCauseView::newImpact(const RootCause &group)
                 details})));
     }
     if (const int more = int(group.effects.size() - kMostEffects); more > 0) {
-        column->addWidget(
-            newParagraph(tr("“All items” lists %n more.", nullptr, more), u"muted"_s));
+        column->addWidget(newParagraph(
+            tr("The “All items” view lists %n more problem(s).", nullptr, more), u"muted"_s));
     }
     return column;
 }
@@ -224,7 +226,7 @@ QWidget *RootCauseView::newRemedyButton(QAction *action, const QString &text, co
             return;
         }
         QMessageBox *refusal = makeQuestion(
-            this, u"remedyRefused"_s, tr("This is not possible now"), action->toolTip());
+            this, u"remedyRefused"_s, tr("This action is not available now"), action->toolTip());
         refusal->addButton(QMessageBox::Close);
         refusal->open();
     });

@@ -127,14 +127,14 @@ void UsageChart::paintEvent(QPaintEvent *)
     painter.setPen(theme.textMuted());
     painter.drawText(foot,
         Qt::AlignLeft | Qt::AlignVCenter,
-        tr("%1 to %2", "times")
+        tr("Period: %1 to %2", "times")
             .arg(momentText(m_series->points.first().time),
                 momentText(m_series->points.last().time)));
     if (m_moment) {
         painter.setPen(theme.text());
         painter.drawText(foot,
             Qt::AlignRight | Qt::AlignVCenter,
-            tr("Values of %1").arg(momentText(m_series->points.at(point()).time)));
+            tr("Usage at %1").arg(momentText(m_series->points.at(point()).time)));
     }
 }
 

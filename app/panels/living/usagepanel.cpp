@@ -19,7 +19,7 @@ namespace castello {
 using namespace Qt::StringLiterals;
 
 UsagePanel::UsagePanel(Workspace *workspace, QWidget *parent)
-    : LivingPanel(workspace, tr("Shows the last day's usage of machines, pods and claims."), parent)
+    : LivingPanel(workspace, tr("Shows the last day's usage of machines, pods and PVCs."), parent)
     , m_search(makeSearch(u"usageFilter"_s, tr("Filter by name")))
     , m_kind(new QComboBox)
     , m_model(new UsageModel(this))
@@ -34,7 +34,7 @@ UsagePanel::UsagePanel(Workspace *workspace, QWidget *parent)
     , m_chart(new UsageChart)
 {
     m_kind->setObjectName(u"usageKind"_s);
-    m_kind->addItems({tr("Machines"), tr("Pods"), tr("Claims")}); // as UsageSeries::Kind
+    m_kind->addItems({tr("Machines"), tr("Pods"), tr("PVCs")}); // as UsageSeries::Kind
     auto *order = new QComboBox;
     order->setObjectName(u"usageOrder"_s);
     order->addItems(
@@ -42,10 +42,10 @@ UsagePanel::UsagePanel(Workspace *workspace, QWidget *parent)
     m_table->setOrder([model = m_model](int row, int other, int column) {
         return model->comesFirst(row, other, column);
     });
-    m_table->setPlaceholder(tr("Nothing of this kind was measured."));
+    m_table->setPlaceholder(tr("No measurements for this kind of resource."));
     fill({m_search, makeScopeBox(), m_kind, order}, {m_table, m_chart});
-    setSpokenLabel(m_kind, tr("What is listed"));
-    setSpokenLabel(order, tr("Order"));
+    setSpokenLabel(m_kind, tr("Kind of resource"));
+    setSpokenLabel(order, tr("Sort order"));
 
     connect(order, &QComboBox::currentIndexChanged, this, [this](int column) {
         m_table->model()->sort(column);

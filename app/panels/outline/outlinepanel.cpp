@@ -126,8 +126,8 @@ void OutlinePanel::openMenu(const QPoint &position)
     menu.addAction(tr("&Edit\tF2"), m_view, &OutlineView::editAsked);
     if (kind == ItemKind::Group || kind == ItemKind::Machine) {
         menu.addSeparator();
-        menu.addAction(tr("One &more\t+"), this, [this] { stepCount(+1); });
-        menu.addAction(tr("One &less\t-"), this, [this] { stepCount(-1); });
+        menu.addAction(tr("One machine &more in the group\t+"), this, [this] { stepCount(+1); });
+        menu.addAction(tr("One machine &less in the group\t-"), this, [this] { stepCount(-1); });
     }
     if (kind == ItemKind::Host || kind == ItemKind::Machine) {
         menu.addSeparator();

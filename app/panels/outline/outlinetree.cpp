@@ -197,8 +197,8 @@ QList<OutlineItem> componentItems(const Components &components)
             u"components.certManager"_s,
             u"cert-manager"_s,
             components.certManager->issuer == AcmeIssuer::Production
-                ? Text::tr("production", "issuer of certificates")
-                : Text::tr("staging", "issuer of certificates")));
+                ? Text::tr("production issuer", "issuer of certificates")
+                : Text::tr("staging issuer", "issuer of certificates")));
     }
     if (components.gatewayApi) {
         items.append(item(ItemKind::Gateway,

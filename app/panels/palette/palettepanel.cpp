@@ -26,7 +26,7 @@ PalettePanel::PalettePanel(Workspace *workspace, QWidget *parent)
     setObjectName(u"palettePanel"_s);
     setAccessibleName(tr("Palette"));
     m_search->setObjectName(u"paletteSearch"_s);
-    m_search->setPlaceholderText(tr("Find a part or a chart"));
+    m_search->setPlaceholderText(tr("Find an item or chart"));
     m_search->setAccessibleName(m_search->placeholderText());
     m_search->installEventFilter(this);
     m_nothing->hide();
@@ -87,7 +87,7 @@ void PalettePanel::offer()
     for (PaletteTile *tile : std::as_const(m_tiles)) {
         tile->setReason(m_workspace->session.isReadable()
                 ? obstacleToAdding(m_workspace->session.castle(), tile->kind())
-                : tr("The text has errors; fix them first."));
+                : tr("The castle file has errors; fix them first."));
     }
     if (focused >= 0 && focusTile(focused, 1) == nullptr && focusTile(focused, -1) == nullptr) {
         m_search->setFocus();

@@ -94,7 +94,7 @@ QVariant PlanModel::headerData(int section, Qt::Orientation orientation, int rol
         return {};
     }
     return section == ActionColumn ? tr("Action")
-        : section == SubjectColumn ? tr("What", "column of the plan")
+        : section == SubjectColumn ? tr("Resource", "column of the plan")
                                    : tr("Details");
 }
 

@@ -138,7 +138,7 @@ void PlanPanel::showPlan()
     m_run->setText(isDestroy ? tr("&Destroy…") : tr("&Deploy…"));
     setRole(m_run, isDestroy ? u"danger"_s : u"primary"_s);
     m_run->setEnabled(live.isPlanCurrent() && !m_workspace->run.isBusy());
-    m_run->setToolTip(tr("Asks, then carries out this plan"));
+    m_run->setToolTip(tr("Runs this plan after you confirm"));
 }
 
 void PlanPanel::showEmpty()
@@ -150,13 +150,13 @@ void PlanPanel::showEmpty()
             tr("Comparing the current state with the castle. Nothing is changed."));
         return;
     case Activity::Cancelling:
-        m_empty->tell(tr("Stopping…"), {});
+        m_empty->tell(tr("Stopping the operation…"), {});
         return;
     default:
         break;
     }
     if (const auto &failure = m_workspace->live.planFailure()) {
-        m_empty->tell(tr("No plan could be made"), failure->reason, tr("&Try again"));
+        m_empty->tell(tr("Planning failed"), failure->reason, tr("&Try again"));
     } else {
         m_empty->tell(tr("Not planned yet"),
             tr("A plan says what a deploy would create, change and destroy, and how long it takes. "

@@ -53,11 +53,11 @@ QString attributeName(const QString &key)
         {u"mac"_s, QT_TRANSLATE_NOOP("castello::PlanRows", "MAC address")},
         {u"name"_s, QT_TRANSLATE_NOOP("castello::PlanRows", "name")},
         {u"template"_s, QT_TRANSLATE_NOOP("castello::PlanRows", "template")},
-        {u"power"_s, QT_TRANSLATE_NOOP("castello::PlanRows", "power")},
+        {u"power"_s, QT_TRANSLATE_NOOP("castello::PlanRows", "power state")},
         {u"ready"_s, QT_TRANSLATE_NOOP("castello::PlanRows", "ready")},
         {u"cordoned"_s, QT_TRANSLATE_NOOP("castello::PlanRows", "cordoned")},
         {u"config"_s, QT_TRANSLATE_NOOP("castello::PlanRows", "machine config")},
-        {u"changedSettings"_s, QT_TRANSLATE_NOOP("castello::PlanRows", "changed settings")},
+        {u"changedSettings"_s, QT_TRANSLATE_NOOP("castello::PlanRows", "changed Talos settings")},
     };
     if (key.startsWith("dataDisks."_L1)) {
         return Text::tr("data disk %1").arg(key.sliced(10));
@@ -155,7 +155,7 @@ PlanRow changeRow(const Plan &plan, const MachineChange &change)
         row.children.append({PlanRow::Kind::Reason,
             change.action,
             {},
-            Text::tr("why", "reason of a change in the plan"),
+            Text::tr("reason", "reason of a change in the plan"),
             change.reason,
             change.id,
             {}});
@@ -208,7 +208,7 @@ PlanRow filesRow(const Plan &plan)
         Action::Update,
         actionWord(Action::Update),
         Text::tr("workloads repository"),
-        plan.files.isEmpty() ? Text::tr("is read first")
+        plan.files.isEmpty() ? Text::tr("contents not read yet")
                              : Text::tr("%n file(s) in Git", nullptr, int(plan.files.size())),
         {},
         {}};
@@ -230,15 +230,16 @@ std::optional<PlanRow> sharedRow(const Plan &plan, const Step &step)
     switch (step.kind) {
     case StepKind::EnsureSecrets:
         subject = Text::tr("secrets of %1").arg(step.subject);
-        detail = Text::tr("made once, kept encrypted beside the castle");
+        detail = Text::tr("secrets are created once, and stored encrypted next to the castle file");
         break;
     case StepKind::EnsureImage:
         subject = Text::tr("Talos image");
-        detail = Text::tr("on %1; shared, so it stays after a destroy").arg(step.subject);
+        detail
+            = Text::tr("on %1; the image is shared, so it stays after a destroy").arg(step.subject);
         break;
     case StepKind::Bootstrap:
         subject = Text::tr("Kubernetes cluster");
-        detail = Text::tr("bootstrapped once, on %1").arg(step.subject);
+        detail = Text::tr("etcd is bootstrapped once, on machine %1").arg(step.subject);
         break;
     case StepKind::PushWorkloads:
         return filesRow(plan);
@@ -274,7 +275,7 @@ std::optional<PlanRow> fluxRow(const Plan &plan)
                 {PlanRow::Kind::Attribute, Action::Update, {}, {}, step.subject, {}, {}});
         }
     }
-    row.detail = Text::tr("%n part(s) managed by Flux", nullptr, int(row.children.size()));
+    row.detail = Text::tr("%n Flux Kustomization(s)", nullptr, int(row.children.size()));
     return row.children.isEmpty() ? std::nullopt : std::optional(row);
 }
 

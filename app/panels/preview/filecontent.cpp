@@ -93,14 +93,15 @@ QString noteOnDisk(const PreviewInput &input, const PreviewState &state, const Q
                         "Save it first.");
     }
     if (const GeneratedFile *file = state.preview.find(path); file && !state.disk->contains(path)) {
-        return Text::tr("Not on disk yet: %1").arg(diskPath(input, state.preview, *file));
+        return Text::tr("File not saved to disk yet: %1")
+            .arg(diskPath(input, state.preview, *file));
     }
     const BaselineFile disk = state.disk->value(path);
     if (disk.isEncrypted) {
         return Text::tr("%1 is encrypted, so it cannot be compared here.").arg(disk.where);
     }
     return state.changeOf(path, Baseline::Disk) == ChangeMark::None
-        ? Text::tr("No difference: %1 is as shown here.").arg(disk.where)
+        ? Text::tr("No difference: the file %1 matches the text shown here.").arg(disk.where)
         : disk.where;
 }
 
@@ -121,7 +122,7 @@ FileContent contentOf(const PreviewInput &input,
         content.text = shownText(file->content);
     }
     if (file == nullptr) {
-        content.note = Text::tr("The castle no longer gives this file.");
+        content.note = Text::tr("The castle no longer generates this file.");
     } else if (view == FileView::DiskDifference) {
         content.note = noteOnDisk(input, state, path);
     } else if (view == FileView::DeployDifference && !state.deployed) {

@@ -111,7 +111,7 @@ void FileOwner::addOtherFiles(const Castle &castle, const Preview &preview, cons
             continue;
         }
         if (!std::exchange(hasTitle, true)) {
-            m_details->addWidget(newParagraph(tr("Its other files"), u"part"_s));
+            m_details->addWidget(newParagraph(tr("Other files of this item"), u"part"_s));
         }
         QPushButton *link
             = newButton(u"otherFile"_s, withoutMnemonic(file.path.section(u'/', -1)), u"link"_s);

@@ -35,7 +35,7 @@ FilePage::FilePage(QWidget *editor)
     : m_name(new ElidedLabel)
     , m_changes(newPill({}, Tone::Pending))
     , m_kind(newPill({}))
-    , m_lines(new Segments(tr("Lines")))
+    , m_lines(new Segments(tr("Lines of the file to show")))
     , m_view(new QComboBox)
     , m_reveal(newButton(u"previewReveal"_s, QString(), u"quiet"_s))
     , m_note(newParagraph({}, u"muted"_s))
@@ -78,7 +78,7 @@ QWidget *FilePage::makeHeader()
     m_view->addItem(tr("Do not compare"), QVariant::fromValue(FileView::Whole));
     QFrame *header = newFrame(
         u"bar"_s, newRow({m_name, m_changes, m_kind, nullptr, m_lines, m_view}, 8, {16, 8, 12, 8}));
-    setSpokenLabel(m_view, tr("What is shown of the file"));
+    setSpokenLabel(m_view, tr("View mode of the file"));
     return header;
 }
 
@@ -231,7 +231,7 @@ void FilePage::setSecrets(Secrets secrets)
     m_reveal->setEnabled(secrets != Secrets::Asking);
     m_reveal->setText(secrets == Secrets::Shown ? tr("Hide &secrets") : tr("Reveal &secrets…"));
     m_reveal->setToolTip(secrets == Secrets::Shown
-            ? tr("Puts the placeholders back")
+            ? tr("Replaces the secrets with placeholders again")
             : tr("Shows this file with the real keys, after you confirm"));
     // What is revealed leaves this panel by its buttons only, which ask.
     m_code->setTextInteractionFlags(secrets == Secrets::Shown

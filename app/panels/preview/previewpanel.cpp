@@ -133,8 +133,8 @@ void PreviewPanel::showBanner()
     const DocumentSession &session = m_workspace->session;
     const auto &problems = m_source->state().preview.problems;
     if (!session.isReadable()) {
-        m_bannerText->setText(tr("The castle cannot be read; these files follow from what it was "
-                                 "before."));
+        m_bannerText->setText(tr(
+            "The castle file cannot be parsed; these files come from its last readable version."));
     } else if (!problems.isEmpty()) {
         m_bannerText->setText(tr("Some files are missing: %1").arg(problems.first().message));
     } else {

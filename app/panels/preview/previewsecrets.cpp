@@ -22,10 +22,10 @@ void PreviewPanel::askToReveal()
     confirm(this,
         {u"useSecrets"_s,
             tr("Show the real secrets of this file?"),
-            tr("Whoever sees this screen, or a recording of it, can take the cluster over. They "
-               "are hidden again when you open another file, change the castle or leave this "
-               "panel."),
-            tr("&Reveal")},
+            tr("Anyone who sees this screen, or a recording of it, can take control of the "
+               "cluster. The secrets are hidden again when you open another file, change the "
+               "castle or leave this panel."),
+            tr("&Reveal the secrets")},
         [this] { reveal(); });
 }
 
@@ -42,10 +42,10 @@ void PreviewPanel::reveal()
         });
     if (hasBegun) {
         m_page->setSecrets(FilePage::Secrets::Asking);
-        m_page->setNote(tr("Opening the secrets…"));
+        m_page->setNote(tr("Decrypting the secrets…"));
     } else {
-        m_page->setNote(tr("The secrets cannot be opened while the castle has errors or its key "
-                           "store is not reached."));
+        m_page->setNote(tr("The secrets cannot be decrypted while the castle has errors or its key "
+                           "store is unavailable."));
     }
 }
 
@@ -55,7 +55,7 @@ void PreviewPanel::showRevealed(const QString &path, const Result<QList<Generate
         = [&path](const GeneratedFile &file) { return path == "infrastructure/"_L1 + file.path; };
     if (!files) {
         m_page->setSecrets(FilePage::Secrets::Hidden);
-        m_page->setNote(tr("Not revealed: %1").arg(files.error().toString()));
+        m_page->setNote(tr("The secrets cannot be shown: %1").arg(files.error().toString()));
         return;
     }
     const auto file = std::ranges::find_if(*files, isThisOne);
@@ -66,7 +66,8 @@ void PreviewPanel::showRevealed(const QString &path, const Result<QList<Generate
     m_isRevealed = true;
     FileContent content;
     content.text = QString::fromUtf8(file->content);
-    content.note = tr("These are the real secrets. They are hidden again when you leave.");
+    content.note
+        = tr("These are the real secrets. They are hidden again when you leave this panel.");
     m_page->setContent(content);
     m_page->setSecrets(FilePage::Secrets::Shown);
 }
@@ -89,10 +90,10 @@ void PreviewPanel::whenAllowed(const QString &question, const std::function<void
     confirm(this,
         {u"useSecrets"_s,
             question,
-            tr("Who has these keys can take the cluster over; nothing protects them outside of "
-               "this window. The encrypted files that the generate command writes are safe to "
-               "keep."),
-            tr("&Go ahead")},
+            tr("Anyone who has these keys can take control of the cluster, and nothing protects "
+               "them outside this window. The encrypted files that the generate command writes are "
+               "safe to store."),
+            tr("&Go ahead with real secrets")},
         then);
 }
 
@@ -107,7 +108,7 @@ void PreviewPanel::copy()
 void PreviewPanel::save()
 {
     const QByteArray text = fileText().toUtf8();
-    whenAllowed(tr("Save real secrets in a file, in clear?"), [this, text] {
+    whenAllowed(tr("Save real secrets to a file in plaintext?"), [this, text] {
         auto *dialog = new QFileDialog(this, tr("Save as"));
         dialog->setObjectName(u"previewSaveDialog"_s);
         dialog->setAttribute(Qt::WA_DeleteOnClose);

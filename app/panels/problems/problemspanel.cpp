@@ -49,7 +49,7 @@ ProblemsFilter::Shown shownIf(bool isChecked)
 /// Where it is, for a problem that says all in its row.
 QString placeOf(const Diagnostic &diagnostic)
 {
-    return Text::tr("In the text: “%1”, line %2")
+    return Text::tr("In the castle file: “%1”, line %2")
         .arg(diagnostic.subject)
         .arg(diagnostic.position.line);
 }
@@ -116,7 +116,7 @@ QWidget *ProblemsPanel::makeBar()
     m_warnings = makeToggle(u"problemsWarnings"_s, tr("Show warnings and hints"));
     m_fixAll = new QPushButton(tr("Fix &all"));
     m_fixAll->setObjectName(u"problemsFixAll"_s);
-    m_fixAll->setToolTip(tr("Does every quick fix, as one step that can be undone"));
+    m_fixAll->setToolTip(tr("Applies all quick fixes, as one step that can be undone"));
     connect(m_errors, &QToolButton::toggled, m_filter, [this](bool isChecked) {
         m_filter->showErrors(shownIf(isChecked));
     });
@@ -198,7 +198,7 @@ void ProblemsPanel::showDetail()
         m_fix->setText(diagnostic->fix->name);
     }
     m_detail->setText(diagnostic == nullptr
-            ? tr("Choose a problem to read why it is one and what to do.")
+            ? tr("Select a problem to see its explanation and how to fix it.")
             : diagnostic->detail.isEmpty() ? placeOf(*diagnostic)
                                            : diagnostic->detail);
 }

@@ -18,21 +18,20 @@ Confirmation questionAbout(const Readdressing &found)
     const int count = int(found.machines.size());
     QStringList explanation;
     if (count > 0) {
-        explanation.append(Text::tr("The castle would ask for other addresses than these have: %1.")
+        explanation.append(Text::tr("This fix changes the IP addresses of these machines: %1.")
                 .arg(QLocale().createSeparatedList(found.machines)));
     }
     if (found.vip) {
-        explanation.append(
-            Text::tr("The Kubernetes API would leave %1, where every kubeconfig that "
-                     "was handed out looks for it.")
+        explanation.append(Text::tr("The Kubernetes API would no longer be at %1, the address in "
+                                    "every existing kubeconfig.")
                 .arg(found.vip->toString()));
     }
-    explanation.append(Text::tr("Nothing happens to them before you deploy."));
+    explanation.append(Text::tr("The cluster does not change until you deploy."));
     return {u"readdress"_s,
-        count > 0 ? Text::tr("Readdress %n running machine(s)?", nullptr, count)
+        count > 0 ? Text::tr("Change the address of %n running machine(s)?", nullptr, count)
                   : Text::tr("Change a running cluster's address?"),
         explanation.join(u' '),
-        Text::tr("&Change the castle")};
+        Text::tr("&Change the castle anyway")};
 }
 
 } // namespace

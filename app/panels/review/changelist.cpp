@@ -39,7 +39,7 @@ struct ChangeRow
 QString machineChangeText(const MachineChange &change, const Machine &machine, bool reboots)
 {
     if (change.action == Action::Create) {
-        return Text::tr("Create with %1 vCPU and %2 of memory")
+        return Text::tr("Create the machine with %1 vCPU and %2 of memory")
             .arg(machine.cores)
             .arg(machine.memory.toString());
     }
@@ -49,7 +49,7 @@ QString machineChangeText(const MachineChange &change, const Machine &machine, b
         parts << (change.action == Action::Delete ? QString() : toText(attribute));
     }
     if (change.action != Action::Update) {
-        parts << Text::tr("Deleted: %1")
+        parts << Text::tr("Will be deleted: %1")
                      .arg(change.losses.isEmpty() ? Text::tr("VM and disks")
                                                   : change.losses.join(u", "));
     }
@@ -139,7 +139,7 @@ QLayout *newChangeRow(const ChangeRow &row,
     }
     if (showDiff && row.action == Action::Update) {
         QPushButton *diff = newButton(u"reviewDiff"_s, Text::tr("Diff"), u"link"_s);
-        diff->setToolTip(Text::tr("Closes the review, and shows the changes of %1 in Code")
+        diff->setToolTip(Text::tr("Closes the review, and shows the changes of %1 in the Code view")
                 .arg(row.names.first()));
         QObject::connect(
             diff, &QPushButton::clicked, diff, [showDiff, item = row.item] { showDiff(item); });

@@ -48,7 +48,8 @@ QString whereAndHowLong(const Plan &plan, const Castle &castle, Place place, dou
     for (const auto &[key, provider] : castle.providers.asKeyValueRange()) {
         servers.append(u"%1 (%2)"_s.arg(key, serverOf(provider)));
     }
-    return ReviewSheet::tr("On %1. Roughly %2 (estimate).").arg(servers.join(u", "), minutes);
+    return ReviewSheet::tr("This plan runs on %1. Takes roughly %2 (estimate).")
+        .arg(servers.join(u", "), minutes);
 }
 
 } // namespace
@@ -85,13 +86,16 @@ ReviewSheet::ReviewSheet(const MoveOutlook &move,
     , m_plan(move.leaving)
     , m_body(newColumn({}, 12))
     , m_choices(newColumn({}))
-    , m_go(newButton(u"consentGo"_s, tr("&Move")))
+    , m_go(newButton(u"consentGo"_s, tr("&Move the cluster")))
 {
-    setWindowTitle(tr("Move %1 to %2?").arg(source.name, target.providers.keys().join(u", ")));
+    setWindowTitle(tr("Move cluster %1 to provider %2?")
+            .arg(source.name, target.providers.keys().join(u", ")));
     showImpacts(move.impacts);
-    m_body->addWidget(newParagraph(tr("Deployed first: %1").arg(target.name), u"heading"_s));
+    m_body->addWidget(
+        newParagraph(tr("First, the new cluster %1 is deployed").arg(target.name), u"heading"_s));
     m_body->addWidget(newChangeList(move.arriving, target));
-    m_body->addWidget(newParagraph(tr("Destroyed afterwards: %1").arg(source.name), u"heading"_s));
+    m_body->addWidget(
+        newParagraph(tr("Then the old cluster %1 is destroyed").arg(source.name), u"heading"_s));
     m_body->addWidget(newChangeList(move.leaving, source));
     build(explanationOf(move, source.name, target.name).join(u'\n'), target, place);
 }
@@ -206,7 +210,7 @@ void ReviewSheet::followChoices()
     m_go->setEnabled(isNamed && isAccepted);
     m_go->setToolTip(!isAccepted ? tr("Accept the loss of data above first")
             : isNamed            ? QString()
-                                 : tr("Type %1 above first").arg(m_plan.castleName));
+                      : tr("First type the castle's name, %1, above").arg(m_plan.castleName));
 }
 
 } // namespace castello

@@ -250,7 +250,7 @@ QString RunModel::stepTip(const StepRecord &record, int column) const
     const QString text = stepText(record, column);
     return before.isEmpty() || column != NameColumn
         ? text
-        : tr("%1\nAfter: %2", "step, steps before it").arg(text, before.join(u'\n'));
+        : tr("%1\nRuns after: %2", "step, steps before it").arg(text, before.join(u'\n'));
 }
 
 QString RunModel::waitText(const StepRecord &record) const
@@ -261,8 +261,9 @@ QString RunModel::waitText(const StepRecord &record) const
     }
     const QString named = missing.first(std::min(kNamedBefore, missing.size())).join(u", "_s);
     const int others = int(missing.size() - kNamedBefore);
-    return others > 0 ? tr("after: %1 and %n more", "steps that come first", others).arg(named)
-                      : tr("after: %1", "steps that come first").arg(named);
+    return others > 0
+        ? tr("starts after: %1 and %n more", "steps that come first", others).arg(named)
+        : tr("starts after: %1", "steps that come first").arg(named);
 }
 
 QString RunModel::timeText(const StepRecord &record) const

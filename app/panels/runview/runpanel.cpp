@@ -104,7 +104,7 @@ QWidget *RunPanel::makeBar()
     });
     m_cancel = new QPushButton(tr("Ca&ncel"));
     m_cancel->setObjectName(u"runCancel"_s);
-    m_cancel->setToolTip(tr("Ends the run within a second; it can be resumed"));
+    m_cancel->setToolTip(tr("Stops the run within a second; you can resume it later"));
     connect(m_cancel, &QPushButton::clicked, &m_workspace->run, &RunController::cancel);
     auto *words = new QVBoxLayout;
     words->setSpacing(0);
@@ -205,7 +205,7 @@ void RunPanel::report(const RunReport &report)
             : isCancelled ? IconTint::Warning
                           : IconTint::Error,
         {report.summary, report.remains, report.remedy});
-    m_again->setText(isCancelled ? tr("Re&sume…") : tr("Re&try…"));
+    m_again->setText(isCancelled ? tr("Re&sume the run…") : tr("Re&try the run…"));
     m_canGoOn = !isGood;
     m_report->setVisible(m_hasRun);
     follow();
@@ -229,7 +229,7 @@ void RunPanel::follow()
     m_what->setText(!isOn
             ? (isDestroy ? tr("Destroy of %1").arg(name) : tr("Deploy of %1").arg(name))
             : activity == Activity::Cancelling ? tr("Stopping…")
-            : activity == Activity::Verifying  ? tr("Verifying…")
+            : activity == Activity::Verifying  ? tr("Verifying the result…")
             : isPaused && isAnyStepOn()        ? tr("Pausing: running steps are finishing…")
             : isPaused && isDestroy            ? tr("Destroying %1 is paused").arg(name)
             : isPaused                         ? tr("Deploying %1 is paused").arg(name)
@@ -292,12 +292,13 @@ void RunPanel::showEmpty()
 {
     if (m_workspace->run.hasUnfinishedRun() && !m_workspace->live.isRunning()) {
         m_empty->tell(tr("The last run of %1 did not finish").arg(m_workspace->session.title()),
-            tr("Completed steps are kept. Resume checks the state, shows what is left, asks, and "
-               "continues."),
-            tr("Re&sume…"));
+            tr("Completed steps are kept. Resume checks the current state, shows the remaining "
+               "steps, and continues after you confirm."),
+            tr("Re&sume the run…"));
     } else {
         m_empty->tell(tr("Nothing has run yet"),
-            tr("Deploy plans, asks, and then shows every step here while it happens."));
+            tr("Deploy creates a plan, asks you to confirm it, and then shows the progress of each "
+               "step here."));
     }
 }
 

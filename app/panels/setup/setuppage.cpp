@@ -38,7 +38,7 @@ TopicLook topicLook(SetupTopic topic)
         return {u"file"_s,
             u"castle"_s,
             SetupPage::tr("Castle file"),
-            SetupPage::tr("It describes the cluster, and holds no secrets.")};
+            SetupPage::tr("The castle file describes the cluster, and holds no secrets.")};
     case SetupTopic::KeyStore:
         return {u"store"_s, u"lock"_s, SetupPage::tr("Key store"), {}};
     case SetupTopic::Provider:
@@ -55,30 +55,30 @@ TopicLook topicLook(SetupTopic topic)
         return {u"age"_s,
             u"key"_s,
             SetupPage::tr("age key and its backup"),
-            SetupPage::tr("It decrypts every secret of the cluster.")};
+            SetupPage::tr("The age key decrypts every secret of the cluster.")};
     case SetupTopic::Git:
         return {u"git"_s,
             u"repository"_s,
             SetupPage::tr("Git repositories"),
-            SetupPage::tr("Castello pushes to them. Flux pulls the workloads.")};
+            SetupPage::tr("Castello pushes to these repositories. Flux pulls the workloads.")};
     case SetupTopic::DeployKey:
         return {u"deployKey"_s,
             u"flux"_s,
             SetupPage::tr("Deploy key"),
-            SetupPage::tr("Flux needs it to read the workloads repository.")};
+            SetupPage::tr("Flux needs this key to read the workloads repository.")};
     case SetupTopic::Publishing:
         return {u"publishing"_s,
             u"page"_s,
-            SetupPage::tr("Publishing the site"),
-            SetupPage::tr("Castello cannot check these steps before the deploy. Afterwards, "
-                          "Operate shows what fails.")};
+            SetupPage::tr("Publishing the website"),
+            SetupPage::tr("Castello cannot check the steps that publish the website before the "
+                          "deploy. Afterwards, the Operate view shows what fails.")};
     case SetupTopic::Secrets:
         break;
     }
     return {u"secrets"_s,
         u"lock"_s,
         SetupPage::tr("Other secrets"),
-        SetupPage::tr("They are saved in the key store, never in the castle file.")};
+        SetupPage::tr("Secrets are saved in the key store, never in the castle file.")};
 }
 
 /// The fix's part of an object name, and the text of its button.
@@ -94,7 +94,7 @@ std::pair<QString, QString> fixLook(SetupFix fix, bool isReady)
     case SetupFix::Connect:
         return {u"connect"_s, isReady ? SetupPage::tr("Change…") : SetupPage::tr("Connect…")};
     case SetupFix::WriteSiteFiles:
-        return {u"siteFiles"_s, SetupPage::tr("Write the files…")};
+        return {u"siteFiles"_s, SetupPage::tr("Write the Hugo files…")};
     case SetupFix::EditItem:
         return {u"edit"_s, SetupPage::tr("Edit the addresses")};
     case SetupFix::CreateAgeKey:
@@ -104,9 +104,9 @@ std::pair<QString, QString> fixLook(SetupFix fix, bool isReady)
     case SetupFix::ImportAgeKey:
         return {u"import"_s, SetupPage::tr("Import…")};
     case SetupFix::AddOperator:
-        return {u"add"_s, SetupPage::tr("Add my key")};
+        return {u"add"_s, SetupPage::tr("Add my age key")};
     case SetupFix::BackUpAgeKey:
-        return {u"backUp"_s, SetupPage::tr("Back up…")};
+        return {u"backUp"_s, SetupPage::tr("Back up the key…")};
     case SetupFix::EditRepository:
         return {u"url"_s, SetupPage::tr("Change the URL…")};
     case SetupFix::TrustServer:
@@ -148,7 +148,7 @@ SetupPage::SetupPage(SetupStatus *status)
     , m_title(newLabel({}, u"display"_s))
     , m_count(newLabel({}, u"title"_s))
     , m_progress(new QProgressBar)
-    , m_again(newButton(u"setupCheck"_s, tr("Check all again")))
+    , m_again(newButton(u"setupCheck"_s, tr("Check all steps again")))
     , m_cards(newColumn({}))
 {
     m_count->setObjectName(u"setupProgress"_s);

@@ -31,7 +31,8 @@ TextPanel::TextPanel(Workspace *workspace, QWidget *parent)
 {
     m_editor->setObjectName(u"textEditor"_s);
     m_editor->setAccessibleName(tr("Text of the castle"));
-    m_editor->setAccessibleDescription(tr("Tab indents. Escape, then Tab leaves the text."));
+    m_editor->setAccessibleDescription(
+        tr("Tab indents. To leave the editor, press Escape, then Tab."));
     m_status->setObjectName(u"textStatus"_s);
     m_status->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
     m_place->setObjectName(u"textPlace"_s);

@@ -103,7 +103,7 @@ QString CastleMonitor::summary() const
         return m_poller.waitsForValidCastle() ? tr("Not monitored while the castle has errors.")
                                               : HealthReport().summary();
     case Phase::Looking:
-        return tr("Checking the castle…");
+        return tr("Checking the cluster…");
     case Phase::Watching:
     case Phase::Failed:
         break;

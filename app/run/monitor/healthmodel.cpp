@@ -132,7 +132,8 @@ QVariant HealthModel::data(const QModelIndex &index, int role) const
 QVariant HealthModel::headerData(int section, Qt::Orientation orientation, int role) const
 {
     return orientation == Qt::Horizontal && role == Qt::DisplayRole
-        ? QStringList {tr("Name"), tr("Kind"), tr("State"), tr("For", "how long")}.value(section)
+        ? QStringList {tr("Name"), tr("Kind"), tr("State"), tr("Duration", "how long")}.value(
+              section)
         : QVariant();
 }
 

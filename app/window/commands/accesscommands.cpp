@@ -96,7 +96,7 @@ void AccessCommands::followSubject()
     };
     const QString needsWorkload = subject && subject->kind == HealthKind::Workload
         ? QString()
-        : tr("Select an application, or a workload in Health");
+        : tr("Select an application, or a workload in the Health panel");
     const auto screen = console();
     const auto &traefik = m_workspace->session.castle().components.traefik;
     set(u"cluster.log"_s,
@@ -106,7 +106,7 @@ void AccessCommands::followSubject()
     set(u"cluster.console"_s, screen ? QString() : screen.error().message);
     set(u"cluster.shell"_s,
         needsWorkload.isEmpty() && m_workspace->session.path().isEmpty()
-            ? tr("A terminal needs the castle's file: save it first")
+            ? tr("Save the castle first: the terminal needs the castle file")
             : needsWorkload);
     set(u"cluster.open"_s, needsWorkload);
     set(u"cluster.longhorn"_s, obstacleTo(kLonghorn));
@@ -122,8 +122,8 @@ QString AccessCommands::obstacleTo(const InnerPage &page) const
 {
     return m_workspace->monitor.health()->rowOf(page.workload) >= 0 ? QString()
         : m_workspace->access.place() == Place::Lab
-        ? tr("The lab runs no pods of Helm charts")
-        : tr("The cluster has no %1").arg(page.workload);
+        ? tr("The simulated lab does not run the pods of Helm charts")
+        : tr("The cluster has no workload %1").arg(page.workload);
 }
 
 Result<QUrl> AccessCommands::console() const
@@ -154,8 +154,8 @@ void AccessCommands::openShell()
     }
     if (!runInOwnTerminal(command)) {
         showToCopy(tr("Shell in a pod"),
-            tr("No terminal was found; TERMINAL in the environment may name one. Run this in "
-               "yours:"),
+            tr("No terminal was found. Set the environment variable TERMINAL, or run this command "
+               "in your own terminal:"),
             commandLineOf(command),
             m_parent);
     }
@@ -185,9 +185,10 @@ void AccessCommands::openPage(const InnerPage &page)
         confirm(m_parent,
             {u"forwardPort"_s,
                 tr("Forward a port to %1?").arg(name),
-                tr("Until you stop it or close the castle, every user and program of this computer "
-                   "reaches it, also where it has no login. Nobody on the network does."),
-                tr("&Forward"),
+                tr("Until you stop forwarding or close the castle, every user and program on this "
+                   "computer can reach this service, even if it has no login. The port cannot be "
+                   "reached from the network."),
+                tr("&Forward the port"),
                 true},
             [this, page] { forward(page); });
     } else if (!known->second.address.isEmpty()) {

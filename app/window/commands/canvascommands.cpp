@@ -64,23 +64,23 @@ void CanvasCommands::addCommands()
         connect(action, &QAction::triggered, keys, slot);
     };
     add(u"edit.countUp"_s,
-        tr("One machine &more"),
+        tr("One machine &more in the group"),
         tr("Adds a machine to the selected group"),
         Qt::Key_Plus,
         [keys] { keys->stepCurrent(1); });
     add(u"edit.countDown"_s,
-        tr("One machine &less"),
+        tr("One machine &less in the group"),
         tr("Removes a machine from the selected group"),
         Qt::Key_Minus,
         [keys] { keys->stepCurrent(-1); });
     add(u"edit.connect"_s,
-        tr("C&onnect"),
-        tr("Draws a line. Choose its other end with the arrows, then press Enter"),
+        tr("C&onnect to another item"),
+        tr("Draws a connection. Choose its other end with the arrow keys, then press Enter"),
         Qt::Key_C,
         &CanvasKeys::connectCurrent);
     add(u"edit.nextLine"_s,
-        tr("Select ne&xt line"),
-        tr("Selects a line of the item, so that you can delete it"),
+        tr("Select ne&xt connection"),
+        tr("Selects one of the item's connection lines, so that you can delete it"),
         Qt::Key_L,
         &CanvasKeys::selectNextLine);
     add(u"edit.cut"_s,
@@ -99,8 +99,8 @@ void CanvasCommands::addCommands()
         QKeySequence::Paste,
         &CanvasKeys::paste);
     add(u"edit.place"_s,
-        tr("Place on &host"),
-        tr("Choose the host with the arrows, then press Enter"),
+        tr("Place machine on &host"),
+        tr("Choose the host with the arrow keys, then press Enter"),
         Qt::Key_H,
         &CanvasKeys::placeCurrent);
     add(u"edit.rename"_s,

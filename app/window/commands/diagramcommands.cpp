@@ -55,7 +55,7 @@ void DiagramCommands::addFlowSwitches(ActionRegistry *actions)
     for (int i = 0; i < texts.size(); ++i) {
         const int flow = 1 << i;
         QAction *action = actions->add(flowIds().at(i), texts.at(i), {});
-        describe(action, tr("Shows or hides these lines of the diagram"));
+        describe(action, tr("Shows or hides this kind of connection line in the diagram"));
         action->setCheckable(true);
         action->setChecked(true);
         connect(

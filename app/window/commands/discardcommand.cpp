@@ -44,7 +44,7 @@ void addDiscardCommand(Workspace *workspace, ActionRegistry *actions, CanvasView
     };
     const QAction *action = actions->add(u"edit.discard"_s,
         Text::tr("Discard a pending edit…"),
-        Text::tr("Gives one item the settings of the last deploy again"),
+        Text::tr("Resets one item to its settings from the last deploy"),
         canvas,
         showMenu);
     QObject::connect(

@@ -31,7 +31,7 @@ void DrawingCommands::addArranging()
 {
     connect(add(u"castle.arrange"_s,
                 tr("A&rrange automatically"),
-                tr("Gives every item its automatic place; one step of undo"),
+                tr("Positions all items automatically; can be undone in one step"),
                 Qt::CTRL | Qt::SHIFT | Qt::Key_L),
         &QAction::triggered,
         m_canvas,
@@ -73,7 +73,8 @@ void DrawingCommands::addZooming()
         &QAction::triggered,
         m_canvas,
         &CanvasViewModel::zoomOut);
-    connect(add(u"view.fit"_s, tr("&Fit"), tr("Shows the whole castle"), Qt::CTRL | Qt::Key_0),
+    connect(
+        add(u"view.fit"_s, tr("Zoom to &fit"), tr("Shows the whole castle"), Qt::CTRL | Qt::Key_0),
         &QAction::triggered,
         m_canvas,
         &CanvasViewModel::zoomToFit);

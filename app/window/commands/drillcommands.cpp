@@ -34,24 +34,24 @@ void addDrillCommands(Workspace *workspace, ActionRegistry *actions, Workbench *
     };
     add(Drill::Kind::PowerCut,
         Text::tr("Cut the &power"),
-        Text::tr("A drill in the lab: the selected host, or the first one, loses its power for a "
-                 "while"));
+        Text::tr("A drill in the simulated lab: the selected host, or the first one, loses power "
+                 "for a while"));
     add(Drill::Kind::Crash,
-        Text::tr("Cras&h"),
-        Text::tr("A drill in the lab: the selected machine, or the first one, goes off and is "
-                 "started later"));
+        Text::tr("Cras&h a machine"),
+        Text::tr("A drill in the simulated lab: the selected machine, or the first one, crashes "
+                 "and is restarted later"));
     add(Drill::Kind::FullDisk,
-        Text::tr("F&ill the disk"),
-        Text::tr("A drill in the lab: the system disk of the selected machine, or the first one, "
-                 "is full for a while"));
+        Text::tr("F&ill a machine's disk"),
+        Text::tr("A drill in the simulated lab: the system disk of the selected machine, or the "
+                 "first one, is full for a while"));
     add(Drill::Kind::Dhcp,
-        Text::tr("Renu&mber by DHCP"),
-        Text::tr("A drill in the lab: every host reboots, which gives machines without a static "
-                 "address a new one"));
+        Text::tr("Give &machines new DHCP leases"),
+        Text::tr("A drill in the simulated lab: every host reboots, so machines without a static "
+                 "address get a new one"));
     add(Drill::Kind::LostEtcd,
         Text::tr("Lose &etcd and recover"),
-        Text::tr("A drill in the lab: every control plane loses its etcd, which is then recovered "
-                 "from a snapshot"));
+        Text::tr("A drill in the simulated lab: every control plane loses its etcd data, which is "
+                 "then restored from a snapshot"));
 }
 
 } // namespace castello

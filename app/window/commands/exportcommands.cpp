@@ -35,15 +35,17 @@ Async<QString> generateFiles(SiteRequest request, QString parent, std::stop_toke
     CASTELLO_CO_TRY(site, openSite(request, Reach::Files, stop));
     CASTELLO_CO_TRY(found, writeRepositories(site, folder, stop));
     QStringList lines {(request.target.isLab()
-            ? Text::tr("The files are in %1. Their secrets are those of the simulated lab.")
-            : Text::tr("The files are in %1. Those with secrets are encrypted with SOPS."))
+            ? Text::tr(
+                  "The generated files are in %1. Their secrets are those of the simulated lab.")
+            : Text::tr(
+                  "The generated files are in %1. Those with secrets are encrypted with SOPS."))
             .arg(QDir::toNativeSeparators(folder))};
     if (!found.leftAlone.isEmpty()) {
         lines << Text::tr("These files were changed by hand and were not replaced: %1.")
                      .arg(found.leftAlone.join(u", "));
     }
     if (!found.outdated.isEmpty()) {
-        lines << Text::tr("These files are no longer part of the castle: %1.")
+        lines << Text::tr("Castello no longer generates these files, and did not delete them: %1.")
                      .arg(found.outdated.join(u", "));
     }
     co_return (lines + found.remarks).join(u' ');
@@ -124,9 +126,10 @@ void ExportCommands::saveAllFiles()
         PathKind::Folder,
         site->file.isEmpty() ? QDir::homePath() : QFileInfo(site->file).absolutePath(),
         [this, site](const QString &folder) {
-            perform(tr("Writing the files…"), [=](const Say &, const std::stop_token &stop) {
-                return generateFiles(*site, folder, stop);
-            });
+            perform(
+                tr("Writing the generated files…"), [=](const Say &, const std::stop_token &stop) {
+                    return generateFiles(*site, folder, stop);
+                });
         });
 }
 
@@ -137,9 +140,10 @@ void ExportCommands::saveTalosconfig(const SiteRequest &site)
         PathKind::NewFile,
         QDir::home().filePath(site.castle.name + u".talosconfig"_s),
         [this, site](const QString &path) {
-            perform(tr("Writing the files…"), [=](const Say &, const std::stop_token &stop) {
-                return writeTalosconfig(site, path, stop);
-            });
+            perform(
+                tr("Writing the generated files…"), [=](const Say &, const std::stop_token &stop) {
+                    return writeTalosconfig(site, path, stop);
+                });
         });
 }
 
@@ -154,20 +158,22 @@ void ExportCommands::createReport()
             QDir::home().filePath(castle.name + u"-report.tar.gz"_s),
             [this, files](const QString &path) {
                 const auto written = replaceFile(path, tarGzOf(files), Readers::Owner);
-                written ? succeed(Text::tr("The report is %1.").arg(QDir::toNativeSeparators(path)))
-                        : fail(written.error());
+                written
+                    ? succeed(
+                          Text::tr("Saved the report to %1.").arg(QDir::toNativeSeparators(path)))
+                    : fail(written.error());
             });
     };
     start<BugReport>(
-        tr("Collecting the report…"),
+        tr("Collecting the bug report…"),
         [=](const Say &, const std::stop_token &stop) { return collectReport(castle, site, stop); },
         [this, save](const BugReport &files) {
             auto *dialog = new FormDialog(m_parent,
                 u"reportDialog"_s,
                 tr("Bug report"),
-                tr("This is the whole report. Secrets were removed; the names and addresses of "
+                tr("This is the whole bug report. Secrets were removed; the names and addresses of "
                    "your machines and servers were not. Castello does not send it anywhere."),
-                tr("Save…"));
+                tr("Save the report…"));
             QByteArray text;
             for (const auto &[name, content] : files.asKeyValueRange()) {
                 text += "==> " + name + '\n' + content + '\n';
@@ -189,13 +195,14 @@ void ExportCommands::examineRepository(const SiteRequest &site)
                 lines << formatDiagnostic(finding.diagnostic, finding.file);
             }
             if (!found.unread.isEmpty()) {
-                lines << Text::tr("Not read (another source, or a variable in the path): %1")
+                lines << Text::tr("Kustomizations that were not checked (they use another source, "
+                                  "or their path contains a variable): %1")
                              .arg(found.unread.join(u", "));
             }
             auto *dialog = new FormDialog(m_parent,
                 u"doctorDialog"_s,
                 tr("%n finding(s) in %1", nullptr, int(found.findings.size())).arg(found.folder),
-                tr("Checked: %1, %2.")
+                tr("Objects checked in the workloads repository: %1, %2.")
                     .arg(Text::tr("%n Kustomization(s)", nullptr, found.kustomizations),
                         Text::tr("%n HelmRelease(s)", nullptr, found.releases)));
             if (!lines.isEmpty()) {

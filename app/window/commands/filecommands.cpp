@@ -81,7 +81,8 @@ void FileCommands::addCommands()
     });
     add(u"file.saveAs"_s,
         tr("Save &as…"),
-        tr("Saves a copy with an identity of its own, so that it claims no machine of this one"),
+        tr("Saves a copy with its own castle ID, so that the copy does not manage this castle's "
+           "machines"),
         Qt::CTRL | Qt::SHIFT | Qt::Key_S,
         [this] { saveAs([] { }); });
     add(u"file.close"_s,
@@ -193,9 +194,9 @@ void FileCommands::whenSafe(const std::function<void()> &next)
         tr("The run continues in the background. The next castle cannot be deployed until it has "
            "ended."));
     const QPushButton *leave
-        = addAnswer(question, u"leaveRun"_s, tr("&Leave"), QMessageBox::ActionRole);
+        = addAnswer(question, u"leaveRun"_s, tr("&Leave this castle"), QMessageBox::ActionRole);
     question->setDefaultButton(
-        addAnswer(question, u"stayWithRun"_s, tr("&Stay"), QMessageBox::RejectRole));
+        addAnswer(question, u"stayWithRun"_s, tr("&Stay in this castle"), QMessageBox::RejectRole));
     connect(leave, &QPushButton::clicked, this, [this, next] { whenSaved(next); });
     question->open();
 }
@@ -209,7 +210,7 @@ void FileCommands::whenSaved(const std::function<void()> &next)
     QMessageBox *question = makeQuestion(m_context.window,
         u"unsavedQuestion"_s,
         tr("Save the changes to “%1”?").arg(m_context.workspace->session.title()),
-        tr("What is not saved is lost."));
+        tr("Unsaved changes will be lost."));
     QPushButton *save = addAnswer(question, u"saveChanges"_s, tr("&Save"), QMessageBox::AcceptRole);
     const QPushButton *discard
         = addAnswer(question, u"discardChanges"_s, tr("&Discard"), QMessageBox::DestructiveRole);
@@ -256,8 +257,8 @@ void FileCommands::saveWithSuffix(const QString &chosen, const std::function<voi
     confirm(m_context.window,
         {u"replaceFile"_s,
             tr("Replace “%1”?").arg(QFileInfo(path).fileName()),
-            tr("The castle in that file is lost."),
-            tr("&Replace it")},
+            tr("The castle in that file will be lost."),
+            tr("&Replace the file")},
         [this, path, next] { saveTo(path, next); });
 }
 
@@ -275,8 +276,8 @@ void FileCommands::askToReplace(const QString &path, const std::function<void()>
     confirm(m_context.window,
         {u"saveAnyway"_s,
             tr("Save a text that cannot be read as a castle?"),
-            tr("“%1” holds a castle that can be read, and would be replaced. Nothing can be "
-               "deployed from the text as it is; the problems say where it is wrong.")
+            tr("“%1” contains a readable castle, which would be overwritten. The current text "
+               "cannot be deployed; see Problems for its errors.")
                 .arg(QFileInfo(path).fileName()),
             tr("&Save anyway")},
         [this, path, next] { write(path, next); });
@@ -304,8 +305,8 @@ void FileCommands::write(const QString &path, const std::function<void()> &next)
     if (*identity == Identity::Renewed) {
         m_context.messages->post({u"copyMessage"_s,
             Message::Kind::Information,
-            tr("This copy has an identity of its own: the machines of the original stay the "
-               "original's, and deploying this one makes new ones."),
+            tr("This copy has its own castle ID. The existing machines still belong to the "
+               "original castle; deploying the copy creates new machines."),
             {}});
     }
     Q_EMIT saved();

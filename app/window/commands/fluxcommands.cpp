@@ -34,20 +34,20 @@ FluxCommands::FluxCommands(
           };
     add(kCommands.at(0),
         tr("&Compare the cluster with Git"),
-        tr("Shows how the selected part, or everything Flux manages, differs from the workloads "
-           "repository; changes nothing"),
+        tr("Shows how the selected Kustomization, or everything Flux manages, differs from the "
+           "workloads repository; changes nothing"),
         FluxOrder::Compare);
     add(kCommands.at(1),
         tr("&Flux reconcile"),
-        tr("Reconciles the selected part, or everything, with the workloads repository"),
+        tr("Reconciles the selected Kustomization, or all of them, with the workloads repository"),
         FluxOrder::Reconcile);
     add(kCommands.at(2),
         tr("Flux susp&end"),
-        tr("Suspends reconciliation of the selected part, or of everything"),
+        tr("Suspends reconciliation of the selected Kustomization, or of all of them"),
         FluxOrder::Suspend);
     add(kCommands.at(3),
         tr("Flux resu&me"),
-        tr("Resumes the selected part, or everything"),
+        tr("Resumes reconciliation of the selected Kustomization, or of all of them"),
         FluxOrder::Resume);
     const auto follow = [this] { followState(); };
     connect(&workspace->session, &DocumentSession::documentChanged, this, follow);
@@ -64,9 +64,9 @@ void FluxCommands::followState()
     const auto &world = m_workspace->live.world();
     const bool isThere
         = world && world->world.gitOps && !world->world.gitOps->kustomizations.isEmpty();
-    const QString why = !hasFlux(m_workspace->session.castle()) ? tr("The castle has no Flux")
+    const QString why = !hasFlux(m_workspace->session.castle()) ? tr("The castle does not use Flux")
         : !isThere                  ? tr("Flux manages nothing yet: deploy first")
-        : m_isAsking                ? tr("Flux has not answered yet")
+        : m_isAsking                ? tr("Flux has not responded yet")
         : m_workspace->run.isBusy() ? tr("Wait for the current run to end, or stop it")
                                     : QString();
     for (const QString &command : kCommands) {
@@ -108,16 +108,16 @@ void FluxCommands::tell(FluxOrder wanted, const Result<QList<ObservedKustomizati
     if (!remarks.isEmpty()) {
         const bool differs = !std::ranges::all_of(*parts, &ObservedKustomization::isReady);
         const QString text = differs ? tr("The cluster differs from Git:\n%1")
-                                     : tr("In sync with Git, as far as compared:\n%1");
+                                     : tr("In sync with Git, as far as it could be compared:\n%1");
         m_messages->post(
             {kFluxMessage, Message::Kind::Information, text.arg(remarks.join(u'\n')), {}});
         return;
     }
     const QString all = names.join(", "_L1);
     const QString text = wanted == FluxOrder::Compare ? tr("In sync with Git: %1").arg(all)
-        : wanted == FluxOrder::Reconcile              ? tr("Reconciled: %1").arg(all)
-        : wanted == FluxOrder::Suspend                ? tr("Suspended: %1").arg(all)
-                                                      : tr("Resumed: %1").arg(all);
+        : wanted == FluxOrder::Reconcile              ? tr("Reconciled by Flux: %1").arg(all)
+        : wanted == FluxOrder::Suspend ? tr("Flux reconciliation suspended: %1").arg(all)
+                                       : tr("Flux reconciliation resumed: %1").arg(all);
     m_messages->post({kFluxMessage, Message::Kind::Success, text, {}, true});
     m_workspace->monitor.poller().refresh();
 }

@@ -22,18 +22,19 @@ IdentityCommands::IdentityCommands(
 {
     QAction *action = actions->add(u"castle.copyIdentity"_s, tr("Copy my age identit&y"));
     describe(action,
-        tr("Puts the key that opens your castles' secrets on the clipboard, to keep it in a safe "
-           "place"));
+        tr("Copies the key that decrypts your castles' secrets to the clipboard, so that you can "
+           "store it safely"));
     connect(action, &QAction::triggered, this, &IdentityCommands::copy);
 }
 
 void IdentityCommands::askToKeepACopy()
 {
     tell(Message::Kind::Warning,
-        tr("An age identity was made for you and is in %1 only. It opens the secrets of your "
-           "castles: whoever loses it loses them. Keep a copy, for example in a password manager.")
+        tr("An age identity (private key) was created for you and is stored only in %1. It "
+           "decrypts the secrets of your castles: if you lose it, you lose those secrets. Keep a "
+           "copy, for example in a password manager.")
             .arg(keyStoreName()),
-        {{u"copyIdentity"_s, tr("Copy the &identity"), [this] { copy(); }}});
+        {{u"copyIdentity"_s, tr("Copy the age &identity"), [this] { copy(); }}});
 }
 
 void IdentityCommands::copy()
@@ -59,7 +60,7 @@ void IdentityCommands::give(const Result<std::optional<Secret>> &identity)
         tell(Message::Kind::Error, identity.error().toString());
     } else if (!*identity) {
         tell(Message::Kind::Information,
-            tr("There is no age identity in %1 yet: connecting to %2 makes one.")
+            tr("There is no age identity in %1 yet. Castello creates one when you connect to %2.")
                 .arg(keyStoreName(), usualKind().title));
     } else {
         auto *copied = new QMimeData;
@@ -68,8 +69,8 @@ void IdentityCommands::give(const Result<std::optional<Secret>> &identity)
         copied->setData(u"x-kde-passwordManagerHint"_s, "secret");
         QGuiApplication::clipboard()->setMimeData(copied);
         tell(Message::Kind::Success,
-            tr("Your age identity is on the clipboard: paste it where it is safe, then copy "
-               "something else."));
+            tr("Your age identity is on the clipboard. Paste it in a safe place, then copy "
+               "something else to clear the clipboard."));
     }
 }
 

@@ -49,11 +49,11 @@ ImportCommand::ImportCommand(Workspace *workspace,
 {
     QAction *ofFiles = actions->add(u"file.import"_s, tr("&Import…"));
     describe(ofFiles,
-        tr("Makes a castle of a cluster's files: machine configs, a talosconfig, talhelper, topf, "
-           "Terraform"));
+        tr("Creates a castle from a cluster's files: machine configs, a talosconfig, talhelper, "
+           "topf, Terraform"));
     connect(ofFiles, &QAction::triggered, this, [this] { askForPaths(false); });
     QAction *ofFolder = actions->add(u"file.importFolder"_s, tr("Import a fol&der…"));
-    describe(ofFolder, tr("Makes a castle of all that a cluster's folder holds"));
+    describe(ofFolder, tr("Creates a castle from all the files in a cluster's folder"));
     connect(ofFolder, &QAction::triggered, this, [this] { askForPaths(true); });
     // The engine's thread ends when its jobs have, before this object does.
     connect(qApp, &QCoreApplication::aboutToQuit, this, [this] { requestStop(); });
@@ -130,7 +130,7 @@ void ImportCommand::begin(const QStringList &paths, const QString &talosconfig)
     m_stop = std::stop_source();
     m_messages->post({kImportMessage,
         Message::Kind::Information,
-        talosconfig.isEmpty() ? tr("Reading the files…") : tr("Asking the machines…"),
+        talosconfig.isEmpty() ? tr("Reading the files to import…") : tr("Querying the machines…"),
         {{u"stopImport"_s, tr("S&top the import"), [this] {
               ++m_latest;
               requestStop();

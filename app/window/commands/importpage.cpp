@@ -61,8 +61,9 @@ ImportPage::ImportPage(const QList<ImportNote> &notes, bool mayAsk, QWidget *par
                                   "deployed yet; review what was assumed and left out."));
     heading->setWordWrap(true);
     auto *table = new QTreeWidget;
-    table->setAccessibleName(tr("What was read, assumed and left out"));
-    table->setHeaderLabels({tr("What"), tr("Was"), tr("In the castle"), tr("From"), tr("Why")});
+    table->setAccessibleName(tr("Settings that the import read, assumed or left out"));
+    table->setHeaderLabels(
+        {tr("Item"), tr("Original value"), tr("In the castle"), tr("Source"), tr("Reason")});
     table->setUniformRowHeights(true);
     table->setTabKeyNavigation(false);
     fillImportTable(table, notes);
@@ -93,10 +94,9 @@ ImportPage::ImportPage(const QList<ImportNote> &notes, bool mayAsk, QWidget *par
         });
     if (mayAsk) {
         QPushButton *ask
-            = buttons->addButton(tr("&Ask the machines"), QDialogButtonBox::ActionRole);
+            = buttons->addButton(tr("Query the m&achines"), QDialogButtonBox::ActionRole);
         ask->setObjectName(u"importAsk"_s);
-        ask->setToolTip(
-            tr("Reads from the machines that the talosconfig leads to, and changes nothing there"));
+        ask->setToolTip(tr("Reads from the machines in the talosconfig, without changing them"));
         connect(ask, &QPushButton::clicked, this, [this] {
             reject();
             Q_EMIT machinesWanted();

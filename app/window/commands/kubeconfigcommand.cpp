@@ -22,7 +22,7 @@ KubeconfigCommand::KubeconfigCommand(
     , m_window(window)
 {
     QAction *action = actions->add(u"castle.kubeconfig"_s, tr("Save the &kubeconfig…"));
-    describe(action, tr("Writes the file that kubectl needs to reach the cluster: a secret"));
+    describe(action, tr("Writes the secret file that kubectl needs to reach the cluster"));
     connect(action, &QAction::triggered, this, &KubeconfigCommand::read);
 }
 
@@ -60,7 +60,7 @@ void KubeconfigCommand::save(const QByteArray &kubeconfig, const QString &path)
         return;
     }
     tell(Message::Kind::Success,
-        tr("Only you can read it. Try it: kubectl --kubeconfig %1 get nodes")
+        tr("Only you can read the saved kubeconfig. Try it: kubectl --kubeconfig %1 get nodes")
             .arg(localShellWord(QDir::toNativeSeparators(path))));
 }
 

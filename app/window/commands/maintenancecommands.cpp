@@ -28,10 +28,7 @@ namespace {
 Async<QString> backUpVolumes(SiteRequest request, steps::Say say, std::stop_token stop)
 {
     CASTELLO_CO_TRY(site, openLivingSite(request, stop));
-    const steps::Say wait = [say](const QString &condition) {
-        say(Text::tr("Waiting for %1", "what a step waits for").arg(condition));
-    };
-    CASTELLO_CO_TRY(made, backUpNow(site, {}, wait, stop));
+    CASTELLO_CO_TRY(made, backUpNow(site, {}, say, stop));
     QStringList errors;
     for (const auto &[claim, result] : std::as_const(made.claims)) {
         if (!result) {
@@ -58,7 +55,7 @@ Async<QString> runUpkeep(SiteRequest request, std::stop_token stop)
     if (std::ranges::any_of(chores, &Chore::hasFailed)) {
         co_return failure(ErrorCode::Unexpected, lines.join(u'\n'));
     }
-    co_return lines.isEmpty() ? Text::tr("Nothing is due.") : lines.join(u'\n');
+    co_return lines.isEmpty() ? Text::tr("No scheduled maintenance is due.") : lines.join(u'\n');
 }
 
 /// A proposal and its explanation. Its cluster stays in the engine's thread.
@@ -122,7 +119,7 @@ Async<QString> runAdoption(SiteRequest request, Adoption confirmed, std::stop_to
     CASTELLO_CO_TRY(now, proposeAdoption(site, confirmed.machine.name, confirmed.vm.id, stop));
     confirmed.cluster = now.cluster; // adoptVm refuses a VM that has changed since it was shown
     CASTELLO_CO_TRY(vm, adoptVm(confirmed, stop));
-    co_return Text::tr("VM %1 is %2 now").arg(vm.id, confirmed.machine.name) + u'.';
+    co_return Text::tr("VM %1 is now machine %2").arg(vm.id, confirmed.machine.name) + u'.';
 }
 
 } // namespace
@@ -138,14 +135,15 @@ MaintenanceCommands::MaintenanceCommands(const Context &context)
         });
     addAtSite(u"cluster.upkeep"_s,
         tr("Run due maintenance"),
-        tr("Takes a due etcd snapshot, updates the list of volumes, and renews exported configs"),
+        tr("Takes an etcd snapshot if one is due, updates the list of volumes, and renews exported "
+           "configs"),
         [this](const SiteRequest &site) {
-            change(tr("Running due maintenance…"),
+            change(tr("Running scheduled maintenance…"),
                 [=](const Say &, const std::stop_token &stop) { return runUpkeep(site, stop); });
         });
     addAtSite(u"cluster.recover"_s,
         tr("Recover etcd…"),
-        tr("Restores etcd after it has lost its quorum for good"),
+        tr("Restores etcd after it has permanently lost its quorum"),
         [this](const SiteRequest &site) { askToRecover(site, {}); });
     addAtSite(u"cluster.recoverFrom"_s,
         tr("Recover etcd from a file…"),
@@ -192,11 +190,13 @@ void MaintenanceCommands::askToRecover(const SiteRequest &site, const QString &s
                 u"recoverDialog"_s,
                 tr("Recover etcd of %1?").arg(name),
                 found.text,
-                tr("Recover"));
+                tr("Recover etcd"));
             const QLineEdit *typed = dialog->addField(
                 u"recoverName"_s, tr("Type the castle's name, %1, to confirm").arg(name));
-            dialog->setCheck(
-                [=] { return typed->text() == name ? QString() : tr("The name does not match."); });
+            dialog->setCheck([=] {
+                return typed->text() == name ? QString()
+                                             : tr("The name does not match the castle's name.");
+            });
             connect(dialog, &QDialog::accepted, this, recover);
             dialog->open();
         });
@@ -219,8 +219,8 @@ void MaintenanceCommands::askForVm(const SiteRequest &site)
     auto *dialog = new FormDialog(m_parent,
         u"adoptDialog"_s,
         tr("Adopt a VM"),
-        tr("The VM must be stopped. The next step shows what changes."),
-        tr("Review…"));
+        tr("The VM to adopt must be stopped. The next step shows what changes."),
+        tr("Review the changes…"));
     const QComboBox *machine = dialog->addChoice(u"adoptMachine"_s, tr("Machine"), names);
     const QLineEdit *vm = dialog->addField(u"adoptVm"_s, kindsOf(site.castle).first()->words().id);
     dialog->setCheck([vm] {
@@ -242,7 +242,10 @@ void MaintenanceCommands::askToAdopt(
         },
         [=, this](const Explained<Adoption> &found) {
             confirm(m_parent,
-                {u"adoptGo"_s, tr("Adopt VM %1 as %2?").arg(vm, machine), found.text, tr("&Adopt")},
+                {u"adoptGo"_s,
+                    tr("Adopt VM %1 as %2?").arg(vm, machine),
+                    found.text,
+                    tr("&Adopt the VM")},
                 [=, this] {
                     change(tr("Adopting the VM…"), [=](const Say &, const std::stop_token &stop) {
                         return runAdoption(site, found.proposal, stop);

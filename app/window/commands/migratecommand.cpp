@@ -40,9 +40,9 @@ void MigrateCommand::ask(const Castle &castle)
     auto *dialog = new FormDialog(m_parent,
         u"migrateQuestion"_s,
         tr("Migrate a machine"),
-        tr("The review shows whether the machine keeps running. Nothing moves before you confirm "
-           "it."),
-        tr("Review…"));
+        tr("The next step shows whether the machine keeps running during the migration. Nothing "
+           "moves before you confirm it."),
+        tr("Review the migration…"));
     QComboBox *machine = dialog->addChoice(u"migratedMachine"_s, tr("Machine"), {});
     QComboBox *host = dialog->addChoice(u"migrationHost"_s, tr("New host"), {});
     connect(machine, &QComboBox::currentIndexChanged, dialog, [=](int index) {

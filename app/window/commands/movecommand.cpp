@@ -62,7 +62,7 @@ Async<QString> runMove(MoveOrder order,
     view.onEvent = [&](const RunEvent &event) {
         if (const Step *step = plan.findStep(event.step);
             step && event.state == StepState::Running) {
-            say(Text::tr("Moving %1, stage %2 of 3: %3")
+            say(Text::tr("Moving cluster %1 to another provider, stage %2 of 3: %3")
                     .arg(source->castle.name)
                     .arg(int(*move.stage) + 1)
                     .arg(title(*step)));
@@ -78,18 +78,19 @@ Async<QString> runMove(MoveOrder order,
     };
     const auto end = co_await move.perform(view, stop);
     if (end != Workflow::End::Complete) {
-        remarks.prepend(Text::tr("The move did not finish. Start it again to continue."));
+        remarks.prepend(Text::tr("The move of the cluster to another provider did not finish. "
+                                 "Start it again to continue."));
         remarks << (end ? QString() : end.error().toString()) << move.adviceAfter(end);
         remarks.removeAll(QString());
         co_return failure(ErrorCode::Unexpected, remarks.join(u'\n'));
     }
     CASTELLO_CO_TRY(there, locate(target, stop));
-    remarks.prepend(
-        Text::tr("The cluster now runs as %1. Choose its target in the top bar to see it.")
+    remarks.prepend(Text::tr("The cluster now runs on the new provider, under the name %1. Choose "
+                             "that provider as the target in the top bar to see it.")
             .arg(target->castle.name));
     if (const auto &traefik = target->castle.components.traefik;
         traefik && (traefik->address || target->castle.replica)) {
-        remarks << Text::tr("Point the applications' names at %1.")
+        remarks << Text::tr("Point the DNS records of your applications to %1.")
                        .arg(traefik->address ? traefik->address->toString()
                                              : there->castle.cluster.endpoint.host());
     }
@@ -103,7 +104,8 @@ MoveCommand::MoveCommand(const Context &context)
 {
     QAction *action = m_actions->add(u"run.move"_s,
         tr("Move to another provider…"),
-        tr("Deploys the cluster there with its data, then destroys it here"),
+        tr("Deploys the cluster with its data on another provider, then destroys it on the current "
+           "one"),
         this,
         [this] { askWhere(); });
     const auto follow = [this, action] {
@@ -132,11 +134,13 @@ void MoveCommand::askWhere()
     }
     auto *dialog = new FormDialog(m_parent,
         u"moveDialog"_s,
-        tr("Move %1").arg(source->castle.name),
-        tr("The volumes move through their backups in an S3 bucket. The next step shows the plan."),
-        tr("Review…"));
-    const QComboBox *where = dialog->addChoice(u"moveTarget"_s, tr("Move to"), names);
-    auto *withoutData = new QCheckBox(tr("Move without the volumes, and lose their data"));
+        tr("Move cluster %1 to another provider").arg(source->castle.name),
+        tr("The volumes move to the other provider through their backups in an S3 bucket. The next "
+           "step shows the plan."),
+        tr("Review the plan…"));
+    const QComboBox *where = dialog->addChoice(u"moveTarget"_s, tr("Move the cluster to"), names);
+    auto *withoutData
+        = new QCheckBox(tr("Move the cluster without its volumes, and lose their data"));
     withoutData->setObjectName(u"moveWithoutData"_s);
     dialog->addWidget(withoutData);
     connect(dialog, &QDialog::accepted, this, [=, this] {
@@ -150,8 +154,8 @@ void MoveCommand::review(const SiteRequest &source, const QString &cloud, bool i
     const Castle &castle = m_workspace->session.castle();
     if (!cloud.isEmpty() && portReport(castle, cloud).isRefused()) {
         fail(failure(ErrorCode::InvalidInput,
-            SiteAccess::tr(
-                "The castle cannot be deployed at %1; Castle ▸ Portability report says why.")
+            SiteAccess::tr("The castle cannot be deployed on %1. See Castle ▸ Cloud portability "
+                           "report for the reasons.")
                 .arg(cloud))
                 .error());
         return;
@@ -160,7 +164,7 @@ void MoveCommand::review(const SiteRequest &source, const QString &cloud, bool i
     order.target.castle = castleAt(castle, cloud);
     order.target.target.provider = cloud;
     start<MoveOutlook>(
-        tr("Planning the move…"),
+        tr("Planning the move of the cluster to another provider…"),
         [order](const Say &, const std::stop_token &stop) { return proposeMove(order, stop); },
         [this, order](const MoveOutlook &outlook) {
             auto *sheet = new ReviewSheet(outlook,
@@ -170,7 +174,8 @@ void MoveCommand::review(const SiteRequest &source, const QString &cloud, bool i
                 m_parent);
             sheet->setAttribute(Qt::WA_DeleteOnClose);
             connect(sheet, &QDialog::accepted, this, [=, this] {
-                change(tr("Starting the move…"), std::bind_front(runMove, order, outlook));
+                change(tr("Starting the move of the cluster to another provider…"),
+                    std::bind_front(runMove, order, outlook));
             });
             sheet->open();
         });

@@ -59,11 +59,12 @@ OperationCommands::OperationCommands(
     add(Kind::OutOfService,
         u"cluster.outOfService"_s,
         tr("Mar&k out of service…"),
-        tr("Has a dead machine let go of its pods and volumes, once it is surely off"));
+        tr("Marks a failed node out of service, so that its pods and volumes move to other nodes; "
+           "the machine must be powered off"));
     add(Kind::Restore,
         u"cluster.restore"_s,
         tr("Restore a &backup…"),
-        tr("Takes the volume back to one of its backups"));
+        tr("Restores the volume from one of its backups"));
     connect(&workspace->monitor, &CastleMonitor::changed, this, &OperationCommands::followSubject);
     connect(&workspace->monitor,
         &CastleMonitor::subjectChanged,
@@ -96,7 +97,7 @@ void OperationCommands::whenIdle(const std::function<void()> &next)
     confirm(m_parent,
         {u"leaveOperation"_s,
             tr("“%1” is still running. Close anyway?").arg(m_performed),
-            tr("The machine may stay cordoned or switched off until you do it again."),
+            tr("The machine may stay cordoned or switched off until you run the operation again."),
             tr("&Stop and close")},
         next);
 }
@@ -154,7 +155,7 @@ void OperationCommands::begin(Operation::Kind kind)
     auto *dialog = new QInputDialog(m_parent);
     dialog->setObjectName(u"replicasQuestion"_s);
     dialog->setAttribute(Qt::WA_DeleteOnClose);
-    dialog->setWindowTitle(tr("Scale"));
+    dialog->setWindowTitle(tr("Scale a workload"));
     dialog->setLabelText(tr("&Replicas of %1:").arg(subject->name));
     dialog->setIntRange(0, 9999);
     dialog->setIntValue(subject->replicas);
@@ -201,7 +202,8 @@ void OperationCommands::askForBackup(const SiteRequest &site, const QString &cla
                 }
             }
             const Result<void> none = failure(ErrorCode::NotFound,
-                tr("%1 has no backup. Backups, from the palette, makes them by schedule.")
+                tr("%1 has no backup. The Backups component, in the palette, creates backups on a "
+                   "schedule.")
                     .arg(claim));
             if (!end(claims.and_then(
                     [&](const auto &) { return names.isEmpty() ? none : Result<void>(); }))) {
@@ -237,8 +239,8 @@ void OperationCommands::plan(const SiteRequest &site, const Operation &operation
                 return;
             }
             const QString place = site.target.place == Place::Lab
-                ? tr("%1, in the lab?").arg(told->title)
-                : tr("%1, in %2?", "operation, castle").arg(told->title, site.castle.name);
+                ? tr("%1, in the simulated lab?").arg(told->title)
+                : tr("%1, in cluster %2?", "operation, castle").arg(told->title, site.castle.name);
             Operation agreed = operation;
             agreed.isHostOff = !told->unprovenHost.isEmpty(); // which the button says
             const QString steps = u"• "_s + told->steps.join(u"\n• "_s);
@@ -246,12 +248,12 @@ void OperationCommands::plan(const SiteRequest &site, const Operation &operation
                 {u"performOperation"_s,
                     place,
                     (QStringList {steps} + told->consequences).join(u"\n\n"_s),
-                    agreed.isHostOff ? tr("%1 has &no power: go on").arg(told->unprovenHost)
+                    agreed.isHostOff ? tr("Host %1 has &no power: continue").arg(told->unprovenHost)
                                      : m_commands[operation.kind]->text().remove(u'…'),
                     operation.kind == Operation::Kind::Uncordon},
                 [=, this] { perform(site, agreed, *told); });
         });
-    showProgress(tr("Checking the impact…"));
+    showProgress(tr("Checking the impact of the operation…"));
 }
 
 void OperationCommands::perform(

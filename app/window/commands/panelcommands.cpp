@@ -29,12 +29,12 @@ PanelCommands::PanelCommands(Workbench *workbench, ActionRegistry *actions)
     };
     add(u"go.next"_s,
         tr("&Next panel"),
-        tr("Moves the keyboard to the next part of the window"),
+        tr("Moves the keyboard focus to the next panel"),
         Qt::Key_F6,
         [this] { step(1); });
     add(u"go.previous"_s,
         tr("&Previous panel"),
-        tr("Moves the keyboard to the part of the window before this one"),
+        tr("Moves the keyboard focus to the previous panel"),
         Qt::SHIFT | Qt::Key_F6,
         [this] { step(-1); });
     const QHash<QString, Qt::Key> letters {{u"health"_s, Qt::Key_H},
@@ -47,7 +47,7 @@ PanelCommands::PanelCommands(Workbench *workbench, ActionRegistry *actions)
         const QString title = workbench->titleOf(panel);
         add(u"go."_s + panel,
             tr("Go to %1", "a panel").arg(title),
-            tr("Shows the panel %1 and moves the keyboard there").arg(title),
+            tr("Shows the panel %1 and moves the keyboard focus to it").arg(title),
             letters.contains(panel) ? Qt::CTRL | Qt::SHIFT | letters[panel]
                                     : Qt::ALT | Qt::Key(Qt::Key_0 + number++),
             [this, panel] { m_workbench->goTo(panel); });

@@ -66,8 +66,9 @@ void RunCommands::addCommands()
         Qt::Key_F7,
         [this] { Q_EMIT problemsWanted(); });
     add(u"castle.port"_s,
-        tr("Porta&bility report…"),
-        tr("Shows what becomes of the castle in its cloud, and what it costs there"),
+        tr("Cloud porta&bility report…"),
+        tr("Shows what changes when the castle is deployed to its cloud provider, and what it "
+           "costs"),
         {},
         [this] { showPortReport(); });
     add(u"run.plan"_s,
@@ -81,12 +82,12 @@ void RunCommands::addCommands()
         });
     add(u"run.deploy"_s,
         tr("&Deploy…"),
-        tr("Plans, asks, and deploys the castle as drawn"),
+        tr("Creates a plan, and deploys the castle after you confirm"),
         Qt::Key_F9,
         [run] { run->deploy(); });
     add(u"run.destroy"_s,
         tr("De&stroy…"),
-        tr("Plans, asks, and destroys every machine of this castle"),
+        tr("Creates a plan, and destroys every machine of this castle after you confirm"),
         Qt::SHIFT | Qt::Key_F9,
         [run] { run->destroy(); });
     add(u"run.pause"_s,
@@ -96,22 +97,22 @@ void RunCommands::addCommands()
         [run] { run->setPaused(!run->isPaused()); });
     add(u"run.cancel"_s,
         tr("S&top the run"),
-        tr("Ends the run within a second; it can be resumed"),
+        tr("Stops the run within a second; you can resume it later"),
         Qt::CTRL | Qt::Key_Period,
         [run] { run->cancel(); });
     add(u"run.resume"_s,
         tr("&Resume the unfinished run"),
-        tr("Plans what is left of an unfinished run, and carries it out"),
+        tr("Plans the remaining steps of an unfinished run, and runs them"),
         Qt::CTRL | Qt::Key_F9,
         [run] { run->resume(); });
     add(u"run.refresh"_s,
         tr("Refres&h"),
-        tr("Asks the provider for the machines' state"),
+        tr("Queries the provider for the state of the machines"),
         Qt::Key_F5,
         [this] { m_workspace->monitor.poller().refresh(); });
     add(u"run.resetLab"_s,
         tr("Reset the la&b…"),
-        tr("Takes all that was rehearsed out of the lab, so that its addresses are free again"),
+        tr("Removes all rehearsals from the simulated lab, so that their addresses are free again"),
         {},
         [this] { askToResetLab(); });
 }
@@ -137,20 +138,20 @@ void RunCommands::followState()
     setObstacle(m_actions->action(u"run.destroy"_s), obstacleTo(Plan::Purpose::Destroy));
     setObstacle(m_actions->action(u"run.resume"_s),
         run.hasUnfinishedRun() ? obstacleTo(*run.unfinishedPurpose())
-                               : tr("No run of this castle is unfinished"));
+                               : tr("This castle has no unfinished run"));
     using Activity = RunController::Activity;
     QAction *pause = m_actions->action(u"run.pause"_s);
     pause->setText(run.isPaused() ? tr("C&ontinue the run") : tr("Pa&use the run"));
     setObstacle(pause, run.activity() == Activity::Running ? QString() : tr("Nothing is running"));
     setObstacle(m_actions->action(u"run.cancel"_s),
-        run.activity() == Activity::Cancelling ? tr("It is stopping already")
+        run.activity() == Activity::Cancelling ? tr("The run is already stopping")
             : !run.isBusy()                    ? tr("Nothing is running")
                                                : QString());
     setObstacle(m_actions->action(u"run.resetLab"_s),
         run.isBusy()                             ? tr("Wait for the current run to end, or stop it")
             : run.access().place() != Place::Lab ? tr("Choose the lab as the target first")
-            : !run.isLabThere()                  ? tr("No lab runs; a rehearsal starts it")
-                                                 : QString());
+            : !run.isLabThere() ? tr("The simulated lab is not running; a rehearsal starts it")
+                                : QString());
     setObstacle(m_actions->action(u"castle.port"_s),
         cloudsOf(m_workspace->session.castle()).isEmpty()
             ? tr("The castle has no cloud: add one from the palette")
@@ -204,11 +205,11 @@ void RunCommands::askToReplaceRehearsal()
     confirm(m_window,
         {u"replaceRehearsal"_s,
             tr("Replace the earlier rehearsal?"),
-            tr("Its simulated machines have the addresses that “%1” needs. Replacing removes every "
-               "rehearsal from the lab, then deploys. Castle files and real hardware are not "
-               "touched.")
+            tr("The earlier rehearsal's simulated machines have the addresses that “%1” needs. "
+               "Replacing removes every rehearsal from the lab, then deploys. Castle files and "
+               "real hardware are not touched.")
                 .arg(m_workspace->session.title()),
-            tr("&Replace and deploy"),
+            tr("&Replace the rehearsal and deploy"),
             true},
         [this] { m_workspace->run.replaceRehearsal(); });
 }
@@ -218,9 +219,9 @@ void RunCommands::askToResetLab()
     confirm(m_window,
         {u"resetLab"_s,
             tr("Reset the lab?"),
-            tr("Every machine that was rehearsed there is lost, of other castles too. Castle files "
-               "and real hardware are not touched."),
-            tr("&Reset")},
+            tr("All simulated machines in the lab are deleted, including those of other castles. "
+               "Castle files and real hardware are not touched."),
+            tr("&Reset the lab")},
         [this] { m_workspace->run.resetLab(); });
 }
 
@@ -232,7 +233,7 @@ void RunCommands::askForPassphrase(bool isNewFile)
         isNewFile ? tr("Your secrets are stored in one encrypted file. Nobody can recover them "
                        "without this passphrase.")
                   : tr("Your secrets are stored in an encrypted file."),
-        isNewFile ? tr("Create") : tr("Unlock"));
+        isNewFile ? tr("Create the file") : tr("Unlock the key file"));
     const QLineEdit *first = dialog->addSecretField(u"passphrase"_s, tr("Passphrase"));
     const QLineEdit *second = isNewFile
         ? dialog->addSecretField(u"passphraseAgain"_s, tr("Repeat the passphrase"))
@@ -255,9 +256,9 @@ void RunCommands::askForCode(const QString &user, const QString &server)
     auto *dialog = new QInputDialog(m_window);
     dialog->setObjectName(u"codeDialog"_s);
     dialog->setAttribute(Qt::WA_DeleteOnClose);
-    dialog->setWindowTitle(tr("Second factor"));
-    dialog->setLabelText(tr("%1 asks for the code of %2: six digits from the authenticator app, or "
-                            "a recovery key. It is not kept.")
+    dialog->setWindowTitle(tr("Two-factor authentication"));
+    dialog->setLabelText(tr("%1 requires a second factor for %2. Enter the six digits from the "
+                            "authenticator app, or a recovery key. The code is not stored.")
             .arg(server, user));
     connect(dialog, &QInputDialog::textValueSelected, this, [this](const QString &text) {
         m_workspace->access.codes.answer(Secret(text.toUtf8()));
@@ -281,10 +282,10 @@ void RunCommands::whenIdle(const std::function<void()> &next)
     QMessageBox *question = makeQuestion(m_window,
         u"runningQuestion"_s,
         tr("A run is in progress"),
-        tr("A run that is stopped leaves everything as it is then. The next start offers to resume "
-           "it."));
-    QPushButton *wait
-        = addAnswer(question, u"waitAndClose"_s, tr("&Wait, then close"), QMessageBox::AcceptRole);
+        tr("If you stop the run, everything stays in its current state. Castello offers to resume "
+           "the run at the next start."));
+    QPushButton *wait = addAnswer(
+        question, u"waitAndClose"_s, tr("&Wait for the run, then close"), QMessageBox::AcceptRole);
     const QPushButton *stop = addAnswer(
         question, u"stopAndClose"_s, tr("&Stop and close"), QMessageBox::DestructiveRole);
     question->addButton(tr("&Cancel"), QMessageBox::RejectRole);

@@ -38,7 +38,7 @@ QString refusalOfEntry(const QString &entry)
 {
     static const QRegularExpression ageKey(
         u"\\Aage.operator\\z"_s, QRegularExpression::CaseInsensitiveOption);
-    return entry.isEmpty() ? Text::tr("Enter the name of the entry.")
+    return entry.isEmpty() ? Text::tr("Enter the name of the key store entry.")
         : entry.contains(ageKey)
         ? Text::tr("This entry holds your age key. Manage it in the set-up checklist.")
         : QString();
@@ -66,7 +66,7 @@ Async<QString> importBundle(SiteRequest request, QString path, std::stop_token s
         co_return std::unexpected(Error(bundle.error()).within(path));
     }
     CASTELLO_CO_CHECK(adoptSecrets(site, *bundle, stop));
-    co_return Text::tr("The castle has the cluster's secrets now, encrypted, in %1.")
+    co_return Text::tr("The cluster's secrets are now stored, encrypted, in %1.")
         .arg(bundlePath(*site));
 }
 
@@ -81,7 +81,7 @@ SecretCommands::SecretCommands(const Context &context)
         this,
         [this] { askForSecret({}); });
     m_actions->add(u"secret.allow"_s,
-        tr("Allow a secret for another server…"),
+        tr("Allow sending a secret to another server…"),
         tr("A secret is sent only to the servers that it is allowed for"),
         this,
         [this] { askToAllow(); });
@@ -92,7 +92,8 @@ SecretCommands::SecretCommands(const Context &context)
         [this] { askToRemove(); });
     addAtSite(u"secret.import"_s,
         tr("Import Talos secrets…"),
-        tr("Takes over an existing cluster's secrets.yaml or control plane config"),
+        tr("Imports the secrets of an existing cluster from its secrets.yaml or a control plane "
+           "config"),
         [this](const SiteRequest &site) {
             askForPath(m_parent,
                 tr("Choose secrets.yaml or a control plane config"),
@@ -119,8 +120,8 @@ void SecretCommands::askForSecret(const QString &entry)
     auto *dialog = new FormDialog(m_parent,
         u"secretDialog"_s,
         describe(entry).purpose,
-        tr("It is saved in the key store, never in the castle file, and replaces an earlier "
-           "value."),
+        tr("The secret is saved in the key store, never in the castle file, and replaces an "
+           "earlier value."),
         tr("Save"));
     const QLineEdit *name
         = entry.isEmpty() ? addEntryField(dialog, m_workspace->session.castle()) : nullptr;
@@ -144,7 +145,7 @@ void SecretCommands::askForSecret(const QString &entry)
             return secret.form == Form::Url ? tr("Enter a URL that begins with https://.")
                 : user != nullptr || secret.form == Form::Text
                 ? tr("Fill in every field.")
-                : tr("Enter both parts, separated by a colon: ID:SECRET.");
+                : tr("Enter both values, separated by a colon: ID:SECRET.");
         }
         changeKeys(std::bind_front(saveSecret, secret.entry, typed),
             tr("“%1” is saved in the key store.").arg(secret.entry));
@@ -157,10 +158,10 @@ void SecretCommands::askToAllow()
 {
     auto *dialog = new FormDialog(m_parent,
         u"secretDialog"_s,
-        tr("Allow a secret for another server"),
+        tr("Allow sending a secret to another server"),
         tr("Any castle file can then send this secret to that server. Allow only your own "
            "servers."),
-        tr("Allow"));
+        tr("Allow this server"));
     const QLineEdit *name = addEntryField(dialog, m_workspace->session.castle());
     const QLineEdit *server
         = dialog->addField(u"secretServer"_s, tr("Server, as https://HOST:PORT"));
@@ -173,7 +174,7 @@ void SecretCommands::askToAllow()
         const QUrl url(server->text().trimmed());
         changeKeys(
             [=](const std::shared_ptr<KeyStore> &keys) { return allowServer(keys, entry, url); },
-            Text::tr("Castles may send “%1” to %2 now.").arg(entry, *serverAt(url)));
+            Text::tr("Castles may now send the secret “%1” to %2.").arg(entry, *serverAt(url)));
     });
     dialog->open();
 }
@@ -183,8 +184,8 @@ void SecretCommands::askToRemove()
     auto *dialog = new FormDialog(m_parent,
         u"secretDialog"_s,
         tr("Remove a secret"),
-        tr("This cannot be undone. Other castles may use the same entry."),
-        tr("Remove"));
+        tr("Removing a secret cannot be undone. Other castles may use the same key store entry."),
+        tr("Remove the secret"));
     const QLineEdit *name = addEntryField(dialog, m_workspace->session.castle());
     dialog->setCheck([name] { return refusalOfEntry(name->text().trimmed()); });
     connect(dialog, &QDialog::accepted, this, [this, name] {

@@ -170,12 +170,12 @@ void SetupFixes::askForPassphraseFile()
 {
     auto *dialog = new FormDialog(m_parent,
         u"keyFileDialog"_s,
-        tr("Use a passphrase file"),
+        tr("Use a passphrase file for secrets"),
         tr("Castello then stores your secrets in one encrypted file instead of the system "
            "keychain. You choose its passphrase when the first secret is saved."),
         tr("Use this file"));
     const QLineEdit *path = dialog->addField(u"keyFilePath"_s,
-        tr("New or existing file"),
+        tr("New or existing secrets file"),
         QDir::toNativeSeparators(QDir::home().filePath(u"castello-keys.age"_s)));
     dialog->setCheck([path] {
         const QFileInfo file(path->text().trimmed());
@@ -192,8 +192,8 @@ void SetupFixes::addOperator(const QString &recipient)
 {
     const SecretsSettings &secrets = m_workspace->session.castle().secrets;
     if (!secrets.operators.contains(recipient)) {
-        m_workspace->session.change(
-            {Text::tr("Make me an operator"), {withOperator(secrets, recipient)}});
+        m_workspace->session.change({Text::tr("Add my age key to the castle's operators"),
+            {withOperator(secrets, recipient)}});
     }
 }
 
@@ -258,7 +258,7 @@ void SetupFixes::verifyServer(const QString &url)
                        "publishes:\n\n%1\n\nThe key is added to ~/.ssh/known_hosts, and Flux will "
                        "trust it too.")
                         .arg(sshFingerprint(key)),
-                    tr("&Trust")},
+                    tr("&Trust the SSH key")},
                 [this, url, key] {
                     const auto trusted = trustHostKey(url, key);
                     trusted ? checkAgain() : fail(trusted.error());

@@ -36,8 +36,8 @@ SnapshotCommand::SnapshotCommand(
     , m_messages(messages)
 {
     describe(m_action,
-        tr("Saves an etcd snapshot beside the castle, encrypted for its operators. After a loss, "
-           "restore it with the recover command"));
+        tr("Saves an etcd snapshot next to the castle file, encrypted for the cluster's operators. "
+           "If etcd is lost, restore the snapshot with the recover command"));
     connect(m_action, &QAction::triggered, this, &SnapshotCommand::begin);
     // The engine's thread ends when its jobs have, before this object does.
     connect(qApp, &QCoreApplication::aboutToQuit, this, [this] { requestStop(); });
@@ -58,7 +58,7 @@ void SnapshotCommand::requestStop()
 
 void SnapshotCommand::followState()
 {
-    setObstacle(m_action, m_isOn ? tr("A backup is being made") : QString());
+    setObstacle(m_action, m_isOn ? tr("A backup is in progress") : QString());
 }
 
 void SnapshotCommand::begin()

@@ -14,9 +14,9 @@ ThemeCommands::ThemeCommands(Settings *settings, ActionRegistry *actions, QObjec
     , m_actions(actions)
 {
     const QStringList texts {tr("&System theme"), tr("&Light theme"), tr("&Dark theme")};
-    const QStringList purposes {tr("Light or dark, as the system is"),
-        tr("Dark text on a light ground"),
-        tr("Light text on a dark ground")};
+    const QStringList purposes {tr("Follows the system's light or dark theme"),
+        tr("Dark text on a light background"),
+        tr("Light text on a dark background")};
     auto *group = new QActionGroup(this); // one of them holds
     for (int scheme = 0; scheme < int(ids().size()); ++scheme) {
         QAction *action = actions->add(ids().at(scheme), texts.at(scheme));

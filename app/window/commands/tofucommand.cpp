@@ -22,8 +22,7 @@ TofuCommand::TofuCommand(
     , m_job(&workspace->run)
 {
     QAction *action = actions->add(u"file.exportTofu"_s, tr("E&xport as OpenTofu project…"));
-    describe(
-        action, tr("Writes the castle as Terraform code, which takes over the machines that live"));
+    describe(action, tr("Writes the castle as Terraform code that imports the existing VMs"));
     connect(action, &QAction::triggered, this, &TofuCommand::askWhere);
 }
 
@@ -52,7 +51,7 @@ void TofuCommand::askWhere()
 void TofuCommand::write(const SiteRequest &site, const QString &folder)
 {
     m_job.abandon();
-    tell(Message::Kind::Information, tr("Looking at what lives, for the OpenTofu project…"));
+    tell(Message::Kind::Information, tr("Querying the existing VMs for the OpenTofu project…"));
     m_job.startAt<TofuExport>(
         site,
         [folder](const SitePointer &opened, const std::stop_token &stop) {
@@ -63,14 +62,14 @@ void TofuCommand::write(const SiteRequest &site, const QString &folder)
                 tell(Message::Kind::Error, written.error().toString());
                 return;
             }
-            QStringList lines {tr("The OpenTofu project lies in %1; begin with its README.md.")
+            QStringList lines {tr("The OpenTofu project is in %1. Start with its README.md.")
                     .arg(QDir::toNativeSeparators(written->folder))};
             if (isLab) {
-                lines.append(tr("It is for the lab: after “tofu init”, run “castello lab exec -- "
-                                "tofu plan” there."));
+                lines.append(tr("The project targets the simulated lab: in its folder, run “tofu "
+                                "init”, then “castello lab exec -- tofu plan”."));
             }
             if (!written->leftAlone.isEmpty()) {
-                lines.append(tr("Somebody changed these files, so they stay as they are: %1.")
+                lines.append(tr("These files were changed by hand and were not replaced: %1.")
                         .arg(written->leftAlone.join(", "_L1)));
             }
             tell(written->leftAlone.isEmpty() ? Message::Kind::Success : Message::Kind::Warning,

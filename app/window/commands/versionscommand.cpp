@@ -36,8 +36,7 @@ VersionsCommand::VersionsCommand(
 {
     QAction *action = actions->add(u"castle.versions"_s, tr("Check for ne&wer versions"));
     describe(action,
-        tr("Asks the Image Factory for new releases of Talos, and tells what the castle can be "
-           "upgraded to"));
+        tr("Queries the Image Factory for new Talos releases, and shows the available upgrades"));
     connect(action, &QAction::triggered, this, &VersionsCommand::begin);
     connect(&workspace->access, &SiteAccess::castleChanged, this, [this] {
         m_job.abandon();
@@ -54,11 +53,12 @@ void VersionsCommand::begin()
     }
     m_job.abandon();
     m_messages->post(
-        {kVersionsMessage, Message::Kind::Information, tr("Asking the Image Factory…"), {}});
+        {kVersionsMessage, Message::Kind::Information, tr("Querying the Image Factory…"), {}});
     m_job.startAt<QStringList>(
         *site, askForOffers, [this, isLab = site->target.isLab()](Result<QStringList> lines) {
             if (lines && isLab) {
-                lines->append(Text::tr("The lab's Image Factory makes its versions up."));
+                lines->append(Text::tr(
+                    "The lab's Image Factory is simulated, and its versions are fictitious."));
             }
             end(lines);
         });

@@ -131,22 +131,24 @@ void WebsiteCommands::review(const QString &app, const QString &folder)
     }
     auto *dialog = new FormDialog(m_parent,
         u"siteFilesDialog"_s,
-        tr("Files of the site “%1”").arg(app),
+        tr("Build files for the Hugo site “%1”").arg(app),
         tr("These files are written into %1.").arg(shown),
-        tr("Write the files"));
+        tr("Write the site's files"));
     QStringList paths;
     for (SiteFileChange &change : changes) {
         change.isWanted
-            = new QCheckBox((change.before ? tr("Replace %1") : tr("Create %1")).arg(change.path));
+            = new QCheckBox((change.before ? tr("Replace the file %1") : tr("Create the file %1"))
+                    .arg(change.path));
         change.isWanted->setObjectName(u"siteFile."_s + change.path);
         change.isWanted->setChecked(true);
         dialog->addWidget(change.isWanted);
         paths.append(change.path);
     }
-    QComboBox *choice = dialog->addChoice(u"siteFileShown"_s, tr("Show the changes of"), paths);
+    QComboBox *choice
+        = dialog->addChoice(u"siteFileShown"_s, tr("Show changes in the file"), paths);
     auto *view = new DifferenceView;
     view->setObjectName(u"siteFileDifference"_s);
-    view->setAccessibleName(tr("Changes of the file"));
+    view->setAccessibleName(tr("Changes to the selected file"));
     view->setMinimumSize(680, 260);
     dialog->addWidget(view);
     const auto show = [view, changes](int index) {

@@ -34,7 +34,7 @@ FileGuard::FileGuard(DocumentSession *session, MessageArea *messages, QWidget *w
     connect(&m_watch, &FileWatch::removedOutside, this, [this] {
         m_messages->post({kMessage,
             Message::Kind::Warning,
-            tr("“%1” is not there any more. Save to write it again.")
+            tr("“%1” no longer exists. Save to write it again.")
                 .arg(QFileInfo(m_session->path()).fileName()),
             {}});
     });
@@ -52,16 +52,16 @@ void FileGuard::askAboutConflict()
     const bool isModified = m_session->isModified();
     m_messages->post({kMessage,
         Message::Kind::Warning,
-        isModified ? tr("“%1” was changed by another program, and here too. Which version do you "
-                        "want to keep?")
+        isModified ? tr("“%1” was changed by another program, and you have unsaved changes. Which "
+                        "version do you want to keep?")
                          .arg(name)
                    : tr("“%1” was changed by another program.").arg(name),
         {
             {u"reloadButton"_s,
-                isModified ? tr("Re&load, dropping mine") : tr("Re&load"),
+                isModified ? tr("Re&load and lose my edits") : tr("Re&load"),
                 [this] { reload(); }},
             {u"compareButton"_s, tr("Co&mpare"), [this] { compare(); }},
-            {u"keepButton"_s, tr("&Keep mine"), [this] { keepOurs(); }},
+            {u"keepButton"_s, tr("&Keep my edits"), [this] { keepOurs(); }},
         }});
 }
 
@@ -80,10 +80,11 @@ void FileGuard::compare()
     auto *dialog = new QDialog(m_window);
     dialog->setObjectName(u"compareDialog"_s);
     dialog->setAttribute(Qt::WA_DeleteOnClose);
-    dialog->setWindowTitle(tr("The file and what is drawn here"));
+    dialog->setWindowTitle(tr("Compare the file on disk with your version"));
     dialog->resize(720, 480);
-    auto *legend
-        = new QLabel(tr("Lines with − are only in the file, lines with + are only here."), dialog);
+    auto *legend = new QLabel(
+        tr("Lines with − are only in the file on disk; lines with + are only in your version."),
+        dialog);
     auto *difference = new DifferenceView(dialog);
     difference->compare(theirs, m_session->text());
     auto *buttons = new QDialogButtonBox(dialog);

@@ -47,12 +47,14 @@ RecoveryDialog::RecoveryDialog(const Recovery &recovery, QWidget *parent)
     auto *difference = new DifferenceView(this);
     difference->compare(savedTextOf(recovery.castleFile), recovery.text);
     auto *buttons = new QDialogButtonBox(this);
-    QPushButton *recover = buttons->addButton(tr("&Recover"), QDialogButtonBox::AcceptRole);
+    QPushButton *recover
+        = buttons->addButton(tr("&Recover unsaved work"), QDialogButtonBox::AcceptRole);
     recover->setObjectName(u"recoverButton"_s);
     recover->setProperty("role", u"primary"_s);
-    QPushButton *discard = buttons->addButton(tr("&Discard"), QDialogButtonBox::DestructiveRole);
+    QPushButton *discard
+        = buttons->addButton(tr("&Discard unsaved work"), QDialogButtonBox::DestructiveRole);
     discard->setObjectName(u"discardButton"_s);
-    buttons->addButton(tr("&Later"), QDialogButtonBox::RejectRole);
+    buttons->addButton(tr("Decide &later"), QDialogButtonBox::RejectRole);
     auto *column = new QVBoxLayout(this);
     column->addWidget(question);
     column->addWidget(difference, 1);

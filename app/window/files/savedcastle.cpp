@@ -35,8 +35,7 @@ Result<void> giveIdentity(DocumentSession *session)
 {
     const QString id = textOf(QUuid::createUuid());
     if (session->isReadable()) {
-        return session->change(
-            {Text::tr("Give the castle an identity", "undo"), {{u"metadata.id"_s, id}}});
+        return session->change({Text::tr("Assign a castle ID", "undo"), {{u"metadata.id"_s, id}}});
     }
     // What is no castle now is saved as it is, but it must not claim another one's machines when it
     // is mended. Its values have no paths: the first identity in the text is the castle's.

@@ -154,8 +154,10 @@ void SettingsDialog::addKeyStore(QFormLayout *form)
     m_keyFile->setEnabled(isFile);
     form->addRow(tr("&Secrets are kept in"), m_keyStore);
     form->addRow(tr("Key &file"), m_keyFile);
-    form->addRow(
-        QString(), makeNote(tr("For the castle's own providers. The lab keeps its own."), this));
+    form->addRow(QString(),
+        makeNote(tr("This key store is used for real providers. The simulated lab stores its "
+                    "secrets separately."),
+            this));
     connect(m_keyStore, &QComboBox::currentIndexChanged, this, [this] {
         m_keyFile->setEnabled(m_keyStore->currentData().toString() == kFileStore);
     });
@@ -208,7 +210,7 @@ QWidget *SettingsDialog::makeShortcutsPage()
     const auto showHint = [this] {
         m_conflict->setText(m_shortcuts->hasConflicts()
                 ? tr("Some commands share a shortcut; it triggers only one of them.")
-                : tr("F2 on a command records its keys."));
+                : tr("Select a command and press F2 to record its shortcut."));
     };
     connect(m_shortcuts, &ShortcutModel::dataChanged, this, showHint);
     connect(reset, &QPushButton::clicked, m_shortcuts, &ShortcutModel::resetToDefaults);

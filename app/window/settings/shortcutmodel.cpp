@@ -111,7 +111,7 @@ QString ShortcutModel::conflictOf(int row) const
     const QKeySequence &shortcut = m_shortcuts.at(row);
     for (int other = 0; !shortcut.isEmpty() && other < rowCount(); ++other) {
         if (other != row && m_shortcuts.at(other) == shortcut) {
-            return tr("also %1").arg(plainText(m_actions->actions().at(other)));
+            return tr("also used by %1").arg(plainText(m_actions->actions().at(other)));
         }
     }
     return {};

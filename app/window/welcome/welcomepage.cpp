@@ -82,13 +82,15 @@ QWidget *WelcomePage::makeStart(const ActionRegistry *actions)
     auto *column = new QVBoxLayout(start);
     column->setContentsMargins(0, 0, 0, 0);
     column->setSpacing(12);
-    column->addWidget(makeLabel(
-        tr("Draw a Kubernetes cluster, see what it means, deploy it."), u"headline"_s, start));
-    column->addWidget(makeLabel(
-        tr("New here? Rehearse the sample: six machines come up in a simulated data centre on this "
-           "computer. Nothing leaves it, and no account is needed."),
-        u"muted"_s,
-        start));
+    column->addWidget(
+        makeLabel(tr("Draw a Kubernetes cluster, preview its configuration, deploy it."),
+            u"headline"_s,
+            start));
+    column->addWidget(
+        makeLabel(tr("New here? Rehearse the sample: six machines start in a simulated data centre "
+                     "on this computer. Nothing leaves your computer, and no account is needed."),
+            u"muted"_s,
+            start));
     auto *rehearse = new QPushButton(tr("Rehearse the &sample"), start);
     rehearse->setObjectName(u"rehearseButton"_s);
     rehearse->setProperty("role", u"primary"_s);
@@ -167,12 +169,12 @@ QWidget *WelcomePage::makeRecentRow(const QString &path)
     open->setObjectName(u"recentCastle"_s);
     open->setProperty("role", u"row"_s);
     open->setEnabled(isThere);
-    open->setToolTip(isThere ? path : tr("%1 is not there any more").arg(path));
+    open->setToolTip(isThere ? path : tr("%1 no longer exists").arg(path));
     connect(open, &QPushButton::clicked, this, [this, path] { Q_EMIT openWanted(path); });
     auto *remove = new QToolButton(row);
     remove->setObjectName(u"removeRecent"_s);
     remove->setIcon(icon(u"close"_s, IconTint::Muted));
-    remove->setToolTip(tr("Take %1 off this list; the file stays").arg(name));
+    remove->setToolTip(tr("Remove %1 from this list; the file is kept").arg(name));
     remove->setAccessibleName(remove->toolTip());
     remove->setFocusPolicy(Qt::TabFocus);
     connect(remove, &QToolButton::clicked, this, [this, path] {

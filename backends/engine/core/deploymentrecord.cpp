@@ -59,8 +59,8 @@ std::unexpected<Error> wrongLocation(
         remedies << Text::tr("Use credentials of account %1.").arg(recorded.location.account);
     }
     return failure(ErrorCode::Conflict,
-        Text::tr("%1 is deployed in %2, where it costs %3, but the castle and its credentials now "
-                 "address %4. %5 If that cluster no longer exists, delete %6")
+        Text::tr("%1 is deployed in %2, where it costs %3, but the castle file and its credentials "
+                 "now point to %4. %5 If that cluster no longer exists, delete %6")
             .arg(site.castle.name,
                 toText(recorded.location),
                 monthlyCostText(recorded.dollarsPerMonth, recorded.hasUnknownPrices),

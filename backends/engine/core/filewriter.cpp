@@ -23,7 +23,8 @@ Result<YamlValue> encryptedForm(const GeneratedFile &file)
     const auto documents = readYamlDocuments(file.content);
     if (!documents) {
         return failure(ErrorCode::Unexpected,
-            Text::tr("%1 is not YAML: a mistake of Castello").arg(file.path));
+            Text::tr("the generated file %1 is not valid YAML. This is a bug in Castello")
+                .arg(file.path));
     }
     if (documents->size() == 1 && documents->first().isMapping()) {
         return documents->first();
@@ -43,7 +44,8 @@ Result<void> writeWhole(const QString &path, const QByteArray &content)
 {
     if (!QDir().mkpath(QFileInfo(path).path())) {
         return failure(ErrorCode::PermissionDenied,
-            Text::tr("the folder %1 cannot be made; check its permissions and the free space")
+            Text::tr(
+                "the folder %1 cannot be created; check its permissions and the free disk space")
                 .arg(QFileInfo(path).path()));
     }
     return replaceFile(path, content);

@@ -30,7 +30,7 @@ Result<std::shared_ptr<KeyStore>> openKeyStore(
     }
     return failure(ErrorCode::InvalidInput,
         QCoreApplication::translate("castello::KeyStores",
-            "“%1” is no key store; there are keychain, environment and file:PATH")
+            "“%1” is not a key store; use keychain, environment or file:PATH")
             .arg(name));
 }
 

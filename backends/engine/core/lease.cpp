@@ -106,15 +106,15 @@ std::optional<Lease> othersLease(const Cluster &cluster, const QList<ObservedVm>
 
 QString describe(const Lease &lease)
 {
-    return Text::tr("%1 has been changing this castle since %2", "person and computer, time")
+    return Text::tr("%1 has been changing this cluster since %2", "person and computer, time")
         .arg(lease.who, QLocale().toString(lease.since.toLocalTime(), QLocale::ShortFormat));
 }
 
 std::unexpected<Error> refuse(const Lease &lease)
 {
     return failure(ErrorCode::Conflict,
-        Text::tr(
-            "%1; wait until that run is over. If that computer is gone, its lock holds until %2")
+        Text::tr("%1; wait until that run has finished. If that computer is no longer running, its "
+                 "lock expires at %2")
             .arg(describe(lease),
                 QLocale().toString(lease.until.toLocalTime(), QLocale::ShortFormat)));
 }

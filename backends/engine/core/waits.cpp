@@ -63,7 +63,7 @@ Async<void> awaitNoObstacle(ClusterPointer cluster,
         if (!missing && !mayPass(missing.error())) {
             co_return std::unexpected(missing.error());
         }
-        const QString condition = missing.value_or(Text::tr("the cluster to answer"));
+        const QString condition = missing.value_or(Text::tr("waiting for the cluster to respond"));
         if (condition.isEmpty()) {
             co_return {};
         }
@@ -82,9 +82,9 @@ Error failedPull(const Error &error, const QString &machine, const QString &imag
 {
     Error told = error;
     if (!mayPass(error) && error.code != ErrorCode::Cancelled) {
-        told.message = Text::tr(
-            "%1 cannot pull %2, and stays on its release. See that this release exists, that the "
-            "machine reaches its registry and that its disk has room; then deploy again")
+        told.message = Text::tr("%1 cannot pull %2 and keeps its current version. Check that the "
+                                "release exists, that the machine can reach the registry and that "
+                                "its disk has free space, then deploy again")
                            .arg(machine, image);
     }
     return told;

@@ -54,7 +54,7 @@ template <class T>
     }
 }
 
-/// What is still missing, translated as the end of “waiting for …”; empty = nothing.
+/// What is still missing, as a translated phrase such as “waiting for etcd”; empty = nothing.
 using LookForObstacle = std::function<Async<QString>()>;
 
 /// Looks until nothing is missing; errors that may pass count as missing. Errors: after `limit`

@@ -93,7 +93,7 @@ Result<void> prepareEtcdBackupFolder(const Site &site)
     const QString ignored = QDir(folder).filePath(u".gitignore"_s);
     return QFileInfo::exists(ignored)
         ? Result<void>()
-        : writeSmall(ignored, "# Long, many, and nothing that Git could compare.\n*\n"_ba);
+        : writeSmall(ignored, "# etcd snapshots are large binary files. Git ignores them.\n*\n"_ba);
 }
 
 QString newEtcdBackupPath(const Site &site, const QDateTime &takenAt)

@@ -42,7 +42,7 @@ Async<EtcdFile> EtcdFile::open(SitePointer site, QString path, std::stop_token s
     }
     if (!check.isWhole()) {
         co_return failure(ErrorCode::InvalidInput,
-            Text::tr("%1 holds no whole snapshot of etcd; name another one").arg(shown));
+            Text::tr("%1 is not a complete etcd snapshot; choose another file").arg(shown));
     }
     if (const auto rewound = opened.rewind(); !rewound) {
         co_return std::unexpected(rewound.error());

@@ -163,7 +163,7 @@ Async<KeptEtcd> backUpEtcd(ClusterPointer cluster,
     CASTELLO_CO_TRY(hasSecrets, loadAccess(cluster->site, stop));
     if (!hasSecrets) {
         co_return failure(ErrorCode::NotFound,
-            Text::tr("there are no secrets at %1; the first deploy makes them")
+            Text::tr("there are no secrets at %1; the first deploy creates them")
                 .arg(bundlePath(*cluster->site)));
     }
     if (const auto prepared = prepareEtcdBackupFolder(*cluster->site); !prepared) {
@@ -177,7 +177,8 @@ Async<KeptEtcd> backUpEtcd(ClusterPointer cluster,
         }
         if (!isGood || !*isGood) {
             reasons.append(member.name + u": "_s
-                + (isGood ? Text::tr("not a healthy voter of etcd") : isGood.error().toString()));
+                + (isGood ? Text::tr("not a healthy voting member of etcd")
+                          : isGood.error().toString()));
             continue;
         }
         bool isOurFault = false;
@@ -192,8 +193,8 @@ Async<KeptEtcd> backUpEtcd(ClusterPointer cluster,
         reasons.append(member.name + u": "_s + backup.error().toString());
     }
     co_return failureWithRemedy(ErrorCode::Unreachable,
-        Text::tr("no control plane could give a snapshot of etcd"),
-        {Text::tr("If more than half of them are lost for good, recover etcd"),
+        Text::tr("no control plane could provide an etcd snapshot"),
+        {Text::tr("If more than half of the control planes are permanently lost, recover etcd"),
             cluster->suggest(Suggestion::Recover)},
         reasons.join("; "_L1));
 }

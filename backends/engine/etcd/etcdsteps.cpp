@@ -119,12 +119,11 @@ Result<void> requireNoLostCluster(const Cluster &cluster, const WorkerHistory &w
     const QList<EtcdBackup> backups = etcdBackupsOf(*cluster.site, configured);
     if (!backups.isEmpty() && (oldestCreation(configured).isValid() || !workers.joined.isEmpty())) {
         return failureWithRemedy(ErrorCode::Conflict,
-            Text::tr(
-                "every control plane is lost, and there is a snapshot of this cluster's etcd of %1")
+            Text::tr("every control plane is lost, but this cluster has an etcd snapshot from %1")
                 .arg(QLocale().toString(
                     backups.first().takenAt.toLocalTime(), QLocale::ShortFormat)),
-            {Text::tr("For a new, empty cluster, destroy the castle and deploy it again. To "
-                      "restore the snapshot, run"),
+            {Text::tr("For a new, empty cluster, destroy this one and deploy again. To restore the "
+                      "snapshot, run"),
                 cluster.suggest(Suggestion::Recover)});
     }
     if (workers.joined.isEmpty()) {
@@ -135,7 +134,7 @@ Result<void> requireNoLostCluster(const Cluster &cluster, const WorkerHistory &w
                  "hold its data. This computer has no etcd snapshot of that cluster")
             .arg(workers.joined),
         {Text::tr("Without a snapshot, copy the data that you need from the workers' disks, then "
-                  "destroy the castle and deploy it again. If you have one, run"),
+                  "destroy the cluster and deploy it again. If you have a snapshot, run"),
             cluster.suggest(Suggestion::RecoverFromSnapshot)});
 }
 
@@ -180,13 +179,14 @@ Async<QString> bootstrap(
     for (int attempt = 0;; ++attempt) {
         CASTELLO_CO_TRY(etcd, askAboutEtcd(cluster, stop));
         if (etcd.hasMembers) {
-            co_return Text::tr("etcd had been bootstrapped");
+            co_return Text::tr("etcd is already bootstrapped");
         }
         if (readRecoveryState(
                 *cluster->site)) { // what it wiped is kept here, and looks like a new machine
             co_return failureWithRemedy(ErrorCode::Conflict,
-                Text::tr("a recovery of etcd was begun and is not finished"),
-                {Text::tr("Finish it before you deploy"), cluster->suggest(Suggestion::Recover)});
+                Text::tr("an etcd recovery was started and is not finished"),
+                {Text::tr("Finish the etcd recovery before you deploy"),
+                    cluster->suggest(Suggestion::Recover)});
         }
         if (!etcd.holder.isEmpty()) {
             if (cluster->clock->now() - begun >= kMajorityPatience) {
@@ -194,12 +194,13 @@ Async<QString> bootstrap(
                     ErrorCode::Conflict, lostMajorityNote(etcd.holder, cluster->world.scope));
             }
             context->report(
-                Text::tr("a majority of etcd's members; %1 has its data").arg(etcd.holder));
+                Text::tr("waiting for etcd to reach quorum; %1 has etcd data").arg(etcd.holder));
             CASTELLO_CO_CHECK(cluster->clock->sleepFor(kPoll.after(attempt), stop));
             continue;
         }
         if (!etcd.silent.isEmpty()) {
-            context->report(Text::tr("%1 to say whether it has etcd data").arg(etcd.silent));
+            context->report(
+                Text::tr("waiting for %1 to report whether it has etcd data").arg(etcd.silent));
             CASTELLO_CO_CHECK(cluster->clock->sleepFor(kPoll.after(attempt), stop));
             continue;
         }
@@ -209,7 +210,8 @@ Async<QString> bootstrap(
                 co_return std::unexpected(isNew.error());
             }
             if (!workers.silent.isEmpty()) {
-                context->report(Text::tr("%1 to report whether it belongs to an earlier cluster")
+                context->report(
+                    Text::tr("waiting for %1 to report whether it belongs to an earlier cluster")
                         .arg(workers.silent));
                 CASTELLO_CO_CHECK(cluster->clock->sleepFor(kPoll.after(attempt), stop));
                 continue;
@@ -218,7 +220,7 @@ Async<QString> bootstrap(
         CASTELLO_CO_CHECK(reportWait(cluster,
             step,
             context,
-            Text::tr("time to be synced and the container runtime to be healthy"),
+            Text::tr("waiting for time to be synced and the container runtime to be healthy"),
             attempt,
             stop));
         const auto isReady = co_await isReadyForBootstrap(talos, stop);
@@ -231,8 +233,8 @@ Async<QString> bootstrap(
             const auto outcome = co_await talos->bootstrap(stop);
             if (outcome) {
                 co_return *outcome == BootstrapOutcome::Started
-                    ? Text::tr("etcd begins on %1").arg(step.subject)
-                    : Text::tr("etcd had been bootstrapped");
+                    ? Text::tr("etcd is starting on %1").arg(step.subject)
+                    : Text::tr("etcd is already bootstrapped");
             }
             if (!mayPass(outcome.error())) {
                 co_return std::unexpected(outcome.error());
@@ -251,7 +253,8 @@ Async<QString> awaitEtcdMember(
     if (!address) {
         co_return std::unexpected(address.error());
     }
-    const QString condition = Text::tr("etcd to have %1 as a voting member").arg(step.subject);
+    const QString condition
+        = Text::tr("waiting for %1 to become a voting member of etcd").arg(step.subject);
     const auto begun = cluster->clock->now();
     for (int attempt = 0;; ++attempt) {
         CASTELLO_CO_CHECK(reportWait(cluster, step, context, condition, attempt, stop));
@@ -262,7 +265,7 @@ Async<QString> awaitEtcdMember(
             // The others answer for it, and list one that is down as well.
             const auto isHealthy = co_await talos->isServiceHealthy(u"etcd"_s, stop);
             if (own != members->end() && !own->isLearner && isHealthy.value_or(false)) {
-                co_return Text::tr("is one of %1 etcd members").arg(members->size());
+                co_return Text::tr("the machine is one of %1 etcd members").arg(members->size());
             }
         } else if (!mayPass(members.error())) {
             co_return std::unexpected(members.error());
@@ -272,9 +275,9 @@ Async<QString> awaitEtcdMember(
             if (!isMember && hasData && hasData->value_or(false)) {
                 co_return failure(ErrorCode::Conflict,
                     Text::tr(
-                        "%1 has data of an etcd that the others are no members of: it was away "
-                        "while that was recovered. Take it out of the castle (absent: true) and "
-                        "deploy, then put it back and deploy again: it is made anew")
+                        "%1 has outdated etcd data: it was offline while etcd was recovered, and "
+                        "is no longer a member. To recreate the machine, set absent: true for it "
+                        "in the castle file and deploy, then remove that setting and deploy again")
                         .arg(step.subject));
             }
         }
@@ -285,7 +288,7 @@ Async<QString> awaitEtcdMember(
 Async<QString> leaveEtcd(
     ClusterPointer cluster, Step step, StepNotes *context, std::stop_token stop)
 {
-    context->report(Text::tr("%1 to leave etcd").arg(step.subject));
+    context->report(Text::tr("waiting for %1 to leave etcd").arg(step.subject));
     // Of a machine that is gone only the member is left; one that was away while etcd was recovered
     // is no member any more, and would ask those that it remembers.
     const auto address = addressOf(*cluster, step);
@@ -308,11 +311,11 @@ Async<QString> leaveEtcd(
         if (own != members->end()) {
             CASTELLO_CO_CHECK(other->etcdRemoveMember(own->id, stop));
         }
-        co_return Text::tr("has left etcd; %1 members remain")
+        co_return Text::tr("the machine has left etcd; %1 members remain")
             .arg(members->size() - (own != members->end() ? 1 : 0));
     }
     co_return failure(
-        ErrorCode::Unreachable, Text::tr("no other control plane answers; nothing was removed"));
+        ErrorCode::Unreachable, Text::tr("no other control plane responds; nothing was removed"));
 }
 
 Async<void> inspectRecovery(Planning *it)
@@ -344,7 +347,7 @@ Async<void> awaitEtcdElsewhere(
             if (!isHealthy && !mayPass(isHealthy.error())) {
                 co_return std::unexpected(isHealthy.error());
             }
-            context->report(Text::tr("etcd to be healthy on %1").arg(other.name));
+            context->report(Text::tr("waiting for etcd to be healthy on %1").arg(other.name));
             CASTELLO_CO_CHECK(cluster->clock->sleepFor(kPoll.after(attempt), stop));
         }
     }
@@ -357,11 +360,11 @@ Async<QString> snapshotEtcd(ClusterPointer cluster, Step, StepNotes *context, st
     const QDateTime run = cluster->lease ? cluster->lease->lease.since : cluster->now();
     const auto report = [context](const QString &machine, qint64 bytes) {
         if (bytes == 0) {
-            context->report(Text::tr("etcd to come from %1").arg(machine));
+            context->report(Text::tr("downloading an etcd snapshot from %1").arg(machine));
         }
     };
     CASTELLO_CO_TRY(kept, backUpEtcd(cluster, run, report, stop));
-    co_return Text::tr("etcd is kept in %1, %2", "file, size")
+    co_return Text::tr("etcd snapshot saved to %1 (%2)", "file, size")
         .arg(
             shownPath(*cluster->site, kept.backup), QLocale().formattedDataSize(kept.backup.bytes));
 }

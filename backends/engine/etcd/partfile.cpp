@@ -29,12 +29,12 @@ Result<void> PartFile::open(const QString &path)
     }
     if (m_part.exists()) {
         return failure(ErrorCode::Conflict,
-            Text::tr("%1 is being written by somebody else; wait until that is over")
+            Text::tr("another process is writing %1; wait until it has finished")
                 .arg(QDir::toNativeSeparators(m_part.fileName())));
     }
     return failure(ErrorCode::PermissionDenied,
-        Text::tr("nothing can be written into the folder %1; check who owns it, its permissions "
-                 "and whether its disk is mounted read-only")
+        Text::tr("cannot write to the folder %1; check who owns it, its permissions and whether "
+                 "its disk is mounted read-only")
             .arg(QDir::toNativeSeparators(QFileInfo(path).path())),
         opened.error().detail);
 }
@@ -68,7 +68,8 @@ Result<void> PartFile::appear()
 std::unexpected<Error> PartFile::notWhole() const
 {
     return failure(ErrorCode::Unexpected,
-        Text::tr("%1 could not be written whole, and nothing of it is left; make room on that disk")
+        Text::tr("%1 could not be written completely, and the partial file was removed; free up "
+                 "space on that disk")
             .arg(QDir::toNativeSeparators(m_path)),
         m_part.errorString());
 }

@@ -49,8 +49,8 @@ Result<void> writeRecoveryState(const Site &site, const RecoveryState &state)
         return writeFailure(written.error(),
             ErrorCode::PermissionDenied,
             QCoreApplication::translate("castello::Recovery",
-                "%1 cannot be written, so nothing was begun; make room there, or make the folder "
-                "writable")
+                "%1 cannot be written, so the recovery was not started; free up disk space, or "
+                "make the folder writable")
                 .arg(QDir::toNativeSeparators(pathOf(site))));
     }
     return {};

@@ -108,7 +108,8 @@ Async<QList<GeneratedFile>> revealFiles(SitePointer site, std::stop_token stop)
     CASTELLO_CO_TRY(hasSecrets, loadAccess(site, stop));
     if (!hasSecrets) {
         co_return failure(ErrorCode::NotFound,
-            Text::tr("%1 has no secrets yet: the first deploy makes them").arg(site->castle.name));
+            Text::tr("%1 has no secrets yet: the first deploy creates them")
+                .arg(site->castle.name));
     }
     CASTELLO_CO_TRY(cluster, locate(site, stop));
     CASTELLO_CO_CHECK(loadMachineSecrets(site));
@@ -127,7 +128,7 @@ Async<GeneratedFile> administratorKubeconfig(SitePointer site, std::stop_token s
     CASTELLO_CO_TRY(hasSecrets, loadAccess(site, stop));
     if (!hasSecrets) {
         co_return failure(ErrorCode::NotFound,
-            Text::tr("%1 has no cluster yet: the first deploy makes it").arg(site->castle.name));
+            Text::tr("%1 has no cluster yet: the first deploy creates it").arg(site->castle.name));
     }
     CASTELLO_CO_TRY(cluster, locate(site, stop));
     QUrl server(clusterEndpointUrl(cluster->castle));
@@ -147,7 +148,7 @@ Async<GeneratedFile> clientTalosconfig(
     CASTELLO_CO_TRY(hasSecrets, loadAccess(site, stop));
     if (!hasSecrets) {
         co_return failure(ErrorCode::NotFound,
-            Text::tr("%1 has no cluster yet: the first deploy makes it").arg(site->castle.name));
+            Text::tr("%1 has no cluster yet: the first deploy creates it").arg(site->castle.name));
     }
     const auto client = issueTalosClient(*site, roles, validity);
     if (!client) {

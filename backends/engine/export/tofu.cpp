@@ -63,9 +63,9 @@ Async<TofuExport> writeTofu(ClusterPointer cluster, QString folder, std::stop_to
     }
     if (!cluster->ownership.ours.isEmpty() && !QFileInfo::exists(bundlePath(*site))) {
         co_return failure(ErrorCode::NotFound,
-            Text::tr("machines of this castle exist and its secrets %1 are not here; restore the "
-                     "file from Git: without it nobody can talk to them, and new secrets would "
-                     "make a second cluster")
+            Text::tr("machines of this cluster exist, but its secrets file %1 is missing. Restore "
+                     "the file from Git: the machines cannot be accessed without it, and new "
+                     "secrets would create a second cluster")
                 .arg(bundlePath(*site)));
     }
     CASTELLO_CO_CHECK(ensureAccess(site, stop));
@@ -122,7 +122,7 @@ Async<TofuExport> keepTofu(SitePointer site, std::stop_token stop)
     tree.dropsMissing = true;
     CASTELLO_CO_CHECK(keepFiles(tree,
         ours,
-        u"Renew the OpenTofu project of %1\n"_s.arg(site->castle.name),
+        u"Update the OpenTofu project of %1\n"_s.arg(site->castle.name),
         site->now(),
         stop));
     co_return written;
@@ -158,16 +158,17 @@ QString describeTofuEdits(const Cluster &cluster, const QString &folder)
     QStringList told;
     for (const TofuDifference &difference : differences.mid(0, kMostToldEdits)) {
         const auto shown = [](const QString &value) { return value.isEmpty() ? u"–"_s : value; };
-        told.append(Text::tr("%1 is %2 there and %3 in the castle")
+        told.append(Text::tr("%1 is %2 in the OpenTofu file and %3 in the castle")
                 .arg(difference.path, shown(difference.first), shown(difference.second)));
     }
     if (differences.size() > kMostToldEdits) {
         told.append(u"…"_s);
     }
-    return told.isEmpty() ? QString()
-                          : Text::tr("somebody changed %1 for OpenTofu: %2. Make them agree, or "
-                                     "each tool undoes what the other did")
-                                .arg(path, told.join("; "_L1));
+    return told.isEmpty()
+        ? QString()
+        : Text::tr("the OpenTofu file %1 was edited: %2. Use the same values in both, or Castello "
+                   "and OpenTofu will undo each other's changes")
+              .arg(path, told.join("; "_L1));
 }
 
 } // namespace castello

@@ -18,13 +18,13 @@ Async<QString> renewTofu(ClusterPointer cluster, Step, StepNotes *context, std::
         co_return std::unexpected(renewed.error());
     }
     if (!renewed) {
-        context->warn(Text::tr("the OpenTofu project was not renewed in Git: %1")
+        context->warn(Text::tr("the OpenTofu project was not updated in Git: %1")
                 .arg(renewed.error().toString()));
-        co_return Text::tr("goes on without");
+        co_return Text::tr("this step was skipped after an error");
     }
     if (!renewed->leftAlone.isEmpty()) {
-        context->warn(Text::tr(
-            "somebody changed these files of the OpenTofu project, so they stay as they are: %1")
+        context->warn(Text::tr("these files of the OpenTofu project were edited outside Castello, "
+                               "so they are not overwritten: %1")
                 .arg(renewed->leftAlone.join(", "_L1)));
     }
     co_return renewed->folder;

@@ -14,7 +14,7 @@ using namespace Qt::StringLiterals;
 Error missingWebhook(const Site &site, const Alerts &alerts)
 {
     return {ErrorCode::NotFound,
-        Text::tr("alerts need the address of their webhook, and %1 has no “%2”; %3")
+        Text::tr("alerts need a webhook URL, but %1 has no entry “%2”; %3")
             .arg(site.keys->description(),
                 alerts.credentials,
                 site.keys->remedy(alerts.credentials)),
@@ -44,7 +44,8 @@ Async<std::optional<QJsonObject>> alertsSecret(ClusterPointer cluster, std::stop
     if (!alerts->credentials.startsWith(kAlertsEntryPrefix)
         || !(address.startsWith(u"https://") || address.startsWith(u"http://"))) {
         co_return failure(ErrorCode::InvalidInput,
-            Text::tr("“%1” is no address of a webhook; keep its https://… there")
+            Text::tr(
+                "the key store entry “%1” is not a webhook URL; store the URL (https://…) in it")
                 .arg(alerts->credentials));
     }
     QJsonObject secret

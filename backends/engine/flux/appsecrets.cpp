@@ -40,8 +40,8 @@ Async<QByteArray> encryptAppSecret(
         const YamlValue *inGit = before.find(u"data", it.key());
         if (!value && inGit != nullptr) {
             data.insert(it.key(), *inGit);
-            notes->append(
-                Text::tr("%1 of %2 keeps its value in Git, because the key store has no “%3”")
+            notes->append(Text::tr("the key %1 in the Secret of application %2 keeps its value in "
+                                   "Git, because the key store has no “%3”")
                     .arg(it.key(), app, it.value()));
             continue;
         }
@@ -56,8 +56,8 @@ Async<QByteArray> encryptAppSecret(
         const QString encoded = QString::fromLatin1(value->reveal().toByteArray().toBase64());
         data.insert(it.key(), encoded);
         if (inGit == nullptr || inGit->text() != encoded) {
-            notes->append(Text::tr(
-                "the key store entry “%1” is written to Git, encrypted with SOPS, as %2 of %3")
+            notes->append(Text::tr("the key store entry “%1” is written to Git, encrypted with "
+                                   "SOPS, as the key %2 in the Secret of application %3")
                     .arg(it.value(), it.key(), app));
         }
     }

@@ -288,9 +288,10 @@ Async<QString> awaitCertificate(ClusterPointer cluster,
         for (const QJsonObject &certificate : found.value_or(QList<QJsonObject>())) {
             if (const QString words = refusalOf(certificate); !words.isEmpty()) {
                 co_return failure(ErrorCode::Conflict,
-                    Text::tr("Let's Encrypt gives %1 no more certificates for now: it had too many "
-                             "of late. For tries set components.certManager.issuer to staging; "
-                             "else it is asked again after the time that it names")
+                    Text::tr("Let's Encrypt has rate-limited %1 because too many certificates were "
+                             "requested recently. For tests, set components.certManager.issuer to "
+                             "staging. Otherwise the request is retried after the time that Let's "
+                             "Encrypt specifies")
                         .arg(host),
                     words);
             }
@@ -300,16 +301,16 @@ Async<QString> awaitCertificate(ClusterPointer cluster,
         if (found && !found->isEmpty() && std::ranges::all_of(*found, isReady)) {
             co_return QString();
         }
-        say(Text::tr("the certificate of %1").arg(host));
+        say(Text::tr("waiting for the certificate of %1").arg(host));
         CASTELLO_CO_CHECK(cluster->clock->sleepFor(steps::kPoll.after(attempt), stop));
     }
     CASTELLO_CO_TRY(words, challengeWords(objects, app, cluster->site->scope, stop));
     const bool byDns = cluster->castle.components.certManager->challenge != AcmeChallenge::Http;
     co_return words.isEmpty()
-        ? (byDns ? Text::tr("%1 has no certificate yet, and gets it when the entry in your DNS is "
-                            "seen, which can take some minutes")
-                 : Text::tr("%1 has no certificate yet, and gets it when the name leads to the "
-                            "ingress, on port 80 as well"))
+        ? (byDns ? Text::tr("%1 has no certificate yet. It is issued when the challenge record is "
+                            "visible in your DNS, which can take a few minutes")
+                 : Text::tr("%1 has no certificate yet. It is issued when the host name points to "
+                            "the ingress and port 80 is reachable too"))
               .arg(host)
         : Text::tr("%1 has no certificate yet: %2").arg(host, words);
 }

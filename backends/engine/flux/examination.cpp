@@ -42,10 +42,10 @@ void examineUpdate(const Site &site,
             u"flux-prune"_s,
             u"gitops.workloads"_s,
             {},
-            Text::tr("Flux deletes the claims of your own apps, with their data, when their lines "
-                     "go from Git"),
-            Text::tr(
-                "Give the Kustomization apps in %1 the patches that the generate command writes.")
+            Text::tr("Flux deletes the PVCs of your own applications, with their data, when their "
+                     "manifests are removed from Git"),
+            Text::tr("Run the generate command, and add the patches that it writes to the "
+                     "Kustomization “apps” in %1.")
                 .arg(file),
             {}});
     }

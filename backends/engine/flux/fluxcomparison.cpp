@@ -47,9 +47,10 @@ bool isBookkeeping(const QString &path)
 QString shown(const QJsonValue &value)
 {
     const QString text = value.toVariant().toString();
-    return value.isUndefined() ? Text::tr("nothing", "a value that is not there")
-        : text.isEmpty() || text.size() > kLongestValue ? Text::tr("something else")
-                                                        : text;
+    return value.isUndefined() ? Text::tr("not set", "a value that is not there")
+        : text.isEmpty() || text.size() > kLongestValue
+        ? Text::tr("a different field value (not shown)")
+        : text;
 }
 
 /// Where a value may have been encrypted in Git when it was applied.
@@ -70,9 +71,9 @@ void compareFields(
         return value.isObject() || value.isUndefined() || value.isNull();
     };
     if (!hasFields(here) || !hasFields(inGit)) {
-        found.append(mayBeSecret(path)
-                ? Text::tr("%1 is not as in Git").arg(path)
-                : Text::tr("%1 is %2, in Git %3").arg(path, shown(here), shown(inGit)));
+        found.append(mayBeSecret(path) ? Text::tr("%1 differs from Git").arg(path)
+                                       : Text::tr("%1 is %2 in the cluster and %3 in Git")
+                                             .arg(path, shown(here), shown(inGit)));
         return;
     }
     QStringList keys = here.toObject().keys() + inGit.toObject().keys();
@@ -89,7 +90,7 @@ Async<QString> compareObject(
     const KubernetesRef which = refOf(inGit);
     CASTELLO_CO_TRY(here, objects.read(which, stop));
     if (!here) {
-        co_return Text::tr("%1 is not there").arg(nameOf(which));
+        co_return Text::tr("%1 is missing from the cluster").arg(nameOf(which));
     }
     if (isEncrypted || which.kind == "Secret"_L1) {
         co_return QString();
@@ -103,7 +104,8 @@ Async<QString> compareObject(
         co_return std::unexpected(after.error());
     }
     if (!after) {
-        co_return Text::tr("%1 is refused: %2").arg(nameOf(which), after.error().toString());
+        co_return Text::tr("%1 is rejected by the Kubernetes API: %2")
+            .arg(nameOf(which), after.error().toString());
     }
     QStringList fields;
     compareFields(*here, *after, {}, fields);
@@ -153,7 +155,7 @@ QString obstacleIn(const QJsonObject &spec)
 {
     const QJsonValue source = spec["sourceRef"_L1];
     if (source["kind"_L1] != "GitRepository"_L1 || source["name"_L1] != fluxSource().name) {
-        return Text::tr("it does not read the workloads repository");
+        return Text::tr("the Kustomization does not read the workloads repository");
     }
     for (const QString &key : {u"patches"_s,
              u"images"_s,
@@ -164,7 +166,9 @@ QString obstacleIn(const QJsonObject &spec)
              u"targetNamespace"_s,
              u"commonMetadata"_s}) {
         if (spec.contains(key) && spec[key] != toJson(dataKeepingPatches())) { // which only add
-            return Text::tr("it uses %1").arg(key);
+            return Text::tr("the Kustomization uses the field %1, which the comparison with Git "
+                            "does not support")
+                .arg(key);
         }
     }
     return {};
@@ -233,8 +237,9 @@ Async<QList<ObservedKustomization>> compareWithGit(
         ObservedKustomization part;
         part.name = name;
         part.isReady = found.differences.isEmpty();
-        part.message = found.obstacle.isEmpty() ? found.differences.join(u'\n')
-                                                : Text::tr("not compared: %1").arg(found.obstacle);
+        part.message = found.obstacle.isEmpty()
+            ? found.differences.join(u'\n')
+            : Text::tr("not compared with Git: %1").arg(found.obstacle);
         compared.append(part);
     }
     co_return compared;

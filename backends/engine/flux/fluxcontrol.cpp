@@ -49,7 +49,8 @@ Async<QStringList> partsMeant(KubernetesObjects objects, QString part, std::stop
         co_return failure(ErrorCode::NotFound,
             names.isEmpty()
                 ? Text::tr("Flux manages nothing on this cluster; deploy the castle first")
-                : Text::tr("Flux has no part “%1”; there are: %2").arg(part, names.join(", "_L1)));
+                : Text::tr("Flux has no Kustomization “%1”; use one of these: %2")
+                      .arg(part, names.join(", "_L1)));
     }
     co_return meant;
 }
@@ -143,7 +144,8 @@ Async<QList<ObservedKustomization>> orderFlux(
     CASTELLO_CO_TRY(hasAccess, loadAccess(cluster->site, end));
     if (!hasAccess) {
         co_return failure(ErrorCode::NotFound,
-            Text::tr("%1 has no cluster yet: the first deploy makes it").arg(cluster->castle.name));
+            Text::tr("%1 has no cluster yet: the first deploy creates it")
+                .arg(cluster->castle.name));
     }
     const auto kubernetes = cluster->kubernetes();
     if (!kubernetes) {

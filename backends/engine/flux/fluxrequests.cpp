@@ -31,7 +31,7 @@ std::optional<Error> closedDoor(
     if (isSuspended(source)) {
         return failureWithRemedy(ErrorCode::Conflict,
             Text::tr("Flux's Git source is suspended"),
-            {Text::tr("Resume it"), cluster.suggest(Suggestion::FluxResume)})
+            {Text::tr("Resume Flux reconciliation"), cluster.suggest(Suggestion::FluxResume)})
             .error();
     }
     if (hasKey) {
@@ -42,8 +42,8 @@ std::optional<Error> closedDoor(
         return std::nullopt;
     }
     return Error {ErrorCode::PermissionDenied,
-        Text::tr("the workloads repository is not open to everybody, and by https:// the cluster "
-                 "has no key to it; write gitops.workloads.remote with ssh://, and deploy again"),
+        Text::tr("the workloads repository is private, and the cluster has no credentials for it "
+                 "over https://. Set gitops.workloads.remote to an ssh:// URL and deploy again"),
         words,
         {}};
 }
@@ -54,16 +54,17 @@ QString waitForSource(const QJsonObject &source, const QByteArray &deployKey, bo
     const QString words = conditionMessage(source, u"Ready"_s);
     const bool isRefused = words.contains("auth"_L1, Qt::CaseInsensitive) && !deployKey.isEmpty();
     if (!isRefused) {
-        return words.isEmpty() ? Text::tr("Flux to read the repository")
-                               : Text::tr("Flux to read the repository: %1").arg(words);
+        return words.isEmpty() ? Text::tr("waiting for Flux to read the repository")
+                               : Text::tr("waiting for Flux to read the repository: %1").arg(words);
     }
     const QString key = QString::fromUtf8(deployKey);
-    return writes ? Text::tr("this deploy key to be registered at the repository's server, to read "
-                             "and to write: %1")
-                        .arg(key)
-                  : Text::tr("this deploy key to be registered at the repository's server, to read "
-                             "only: %1")
-                        .arg(key);
+    return writes
+        ? Text::tr(
+              "waiting for you to add this deploy key to the repository, with write access: %1")
+              .arg(key)
+        : Text::tr(
+              "waiting for you to add this deploy key to the repository, with read-only access: %1")
+              .arg(key);
 }
 
 /// Waiting cures neither a file that is wrong nor a key that does not fit; Git does. What Flux says
@@ -83,18 +84,18 @@ std::optional<Error> lastingFailure(
     }
     if (words.contains("configuring decryption is required"_L1)) {
         return failureWithRemedy(ErrorCode::InvalidInput,
-            Text::tr("Flux met an encrypted file, and its Kustomization has no spec.decryption"),
-            {Text::tr("Give your own Kustomizations the provider sops and the Secret sops-age. For "
-                      "those of the castle, run"),
+            Text::tr("Flux found an encrypted file, but its Kustomization has no spec.decryption"),
+            {Text::tr("In your own Kustomizations, set spec.decryption to the provider sops and "
+                      "the Secret sops-age. For the Kustomizations that Castello generates, run"),
                 cluster.suggest(Suggestion::NewClusterIdentity)},
             words)
             .error();
     }
     return Error {ErrorCode::InvalidInput,
         words.contains("decrypt"_L1)
-            ? Text::tr("Flux cannot open an encrypted file of the workloads repository: it was "
-                       "encrypted for other keys than the cluster's. Encrypt it for "
-                       "secrets.cluster as well, push it, and deploy again")
+            ? Text::tr("Flux cannot decrypt a file in the workloads repository: it was not "
+                       "encrypted for the cluster's key. Encrypt it for secrets.cluster as well, "
+                       "push it, and deploy again")
             : Text::tr("Flux cannot read a file of the workloads repository; correct it, push it, "
                        "and deploy again"),
         words,
@@ -119,16 +120,17 @@ Async<std::optional<Error>> lostDependency(ClusterPointer cluster,
         CASTELLO_CO_TRY(found, objects.read(needed, stop));
         if (!found && std::ranges::contains(ours, name, &FluxPart::name)) {
             co_return Error {ErrorCode::NotFound,
-                Text::tr("%1 needs %2, which somebody took out of the workloads repository; put it "
-                         "back, or take it out of dependsOn there")
+                Text::tr("%1 depends on %2, which was removed from the workloads repository; "
+                         "restore it, or remove it from dependsOn in that repository")
                     .arg(refOf(kustomization).name, name),
                 {},
                 {}};
         }
         if (found && isSuspended(*found)) {
             co_return failureWithRemedy(ErrorCode::Conflict,
-                Text::tr("%1 needs %2, which is suspended").arg(refOf(kustomization).name, name),
-                {Text::tr("Resume it"), cluster->suggest(Suggestion::FluxResume)})
+                Text::tr("the Kustomization %1 needs %2, which is suspended")
+                    .arg(refOf(kustomization).name, name),
+                {Text::tr("Resume Flux reconciliation"), cluster->suggest(Suggestion::FluxResume)})
                 .error();
         }
     }
@@ -271,7 +273,7 @@ Async<QString> awaitPart(
                 co_return std::unexpected(**held);
             }
             const QString words = conditionMessage(**part, u"Ready"_s);
-            say(words.isEmpty() ? Text::tr("Flux to begin with it") : words);
+            say(words.isEmpty() ? Text::tr("waiting for Flux to start reconciling") : words);
         }
         CASTELLO_CO_CHECK(cluster->clock->sleepFor(kPoll.after(attempt), stop));
     }

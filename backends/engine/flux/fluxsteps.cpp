@@ -60,7 +60,7 @@ Say reporting(StepNotes *context)
 Async<QString> takeVersions(ClusterPointer cluster, Step, StepNotes *, std::stop_token)
 {
     co_return writeTakenVersions(*cluster->site).transform([](const QString &file) {
-        return Text::tr("%1 has them").arg(file);
+        return Text::tr("the component versions are saved in %1").arg(file);
     });
 }
 
@@ -70,16 +70,16 @@ Async<QString> pushWorkloads(ClusterPointer cluster, Step, StepNotes *context, s
     CASTELLO_CO_CHECK(alertsSecret(cluster, stop));
     const QString remote = cluster->castle.gitops.workloads->remote;
     for (int rivals = 0;; ++rivals) {
-        context->report(Text::tr("%1 to be read").arg(remote));
+        context->report(Text::tr("fetching the Git repository %1").arg(remote));
         CASTELLO_CO_TRY(files, fetchWorkloads(cluster->site, stop));
         CASTELLO_CO_TRY(update, prepareWorkloads(cluster->site, files, stop));
         if (!update.isNeeded()) {
-            co_return Text::tr("%1 has everything").arg(remote);
+            co_return Text::tr("%1 is up to date").arg(remote);
         }
         if (update.secrets.obstacle) {
             co_return std::unexpected(*update.secrets.obstacle);
         }
-        context->report(Text::tr("%1 to take the changes").arg(remote));
+        context->report(Text::tr("pushing the changes to %1").arg(remote));
         const auto pushed = co_await pushPrepared(cluster->site, update.after, stop);
         if (pushed) {
             co_return Text::tr("%n file(s) changed in %1", nullptr, int(update.changes.size()))
@@ -94,7 +94,7 @@ Async<QString> pushWorkloads(ClusterPointer cluster, Step, StepNotes *context, s
 
 Async<QString> installFlux(ClusterPointer cluster, Step, StepNotes *context, std::stop_token stop)
 {
-    context->report(Text::tr("Flux's own objects"));
+    context->report(Text::tr("loading the Flux manifests"));
     CASTELLO_CO_TRY(manifest, fluxManifest(cluster->site, stop));
     const auto told = objectsIn(manifest);
     const auto kubernetes = cluster->kubernetes();
@@ -105,7 +105,8 @@ Async<QString> installFlux(ClusterPointer cluster, Step, StepNotes *context, std
     QList<QJsonObject> all = *told;
     std::ranges::stable_partition(all, comesFirst);
     for (const QJsonObject &object : std::as_const(all)) {
-        context->report(Text::tr("the API to take %1").arg(refOf(object).name));
+        context->report(
+            Text::tr("waiting for the Kubernetes API to accept %1").arg(refOf(object).name));
         if (!comesFirst(object)) {
             break;
         }
@@ -135,11 +136,12 @@ Async<QString> installFlux(ClusterPointer cluster, Step, StepNotes *context, std
             objects,
             refOf(controller),
             [controller](const QJsonObject &found) { return isAvailable(found, controller); },
-            [context, name](
-                const QJsonObject &) { context->report(Text::tr("%1 to run").arg(name)); },
+            [context, name](const QJsonObject &) {
+                context->report(Text::tr("waiting for the Flux controller %1 to run").arg(name));
+            },
             stop));
     }
-    co_return Text::tr("%1 runs").arg(cluster->castle.versions.flux);
+    co_return Text::tr("Flux %1 is running").arg(cluster->castle.versions.flux);
 }
 
 Async<QString> connectFlux(ClusterPointer cluster, Step, StepNotes *context, std::stop_token stop)
@@ -171,8 +173,10 @@ Async<QString> connectFlux(ClusterPointer cluster, Step, StepNotes *context, std
     CASTELLO_CO_CHECK(refreshSource(cluster, objects, keys.deployKey, say, stop));
     CASTELLO_CO_TRY(revision, awaitPart(cluster, objects, fluxKustomization().name, say, stop));
     co_return certificates == 0
-        ? Text::tr("reads %1").arg(revision)
-        : Text::tr("reads %1; has %n certificate(s) of the last cluster", nullptr, certificates)
+        ? Text::tr("Flux is at revision %1").arg(revision)
+        : Text::tr("Flux is at revision %1; %n certificate(s) restored from the previous cluster",
+              nullptr,
+              certificates)
               .arg(revision);
 }
 
@@ -201,17 +205,17 @@ Async<QString> awaitFlux(
     if (!missing.isEmpty()) {
         context->warn(missing);
     }
-    co_return Text::tr("is ready");
+    co_return Text::tr("the Kustomization is ready");
 }
 
 /// What cannot be kept holds up no destruction.
 Async<QString> keepCertificates(
     ClusterPointer cluster, Step, StepNotes *context, std::stop_token stop)
 {
-    context->report(Text::tr("the cluster to tell its certificates"));
+    context->report(Text::tr("reading the certificates from the cluster"));
     auto kept = co_await saveCertificates(cluster, stop);
     if (kept && *kept > 0 && cluster->castle.gitops.infrastructure) {
-        context->report(Text::tr("%1 to take the castle's files")
+        context->report(Text::tr("pushing the castle's files to %1")
                 .arg(cluster->castle.gitops.infrastructure->remote));
         if (const auto pushed = co_await keepInfrastructure(cluster->site, stop); !pushed) {
             kept = std::unexpected(pushed.error());
@@ -221,12 +225,13 @@ Async<QString> keepCertificates(
         co_return std::unexpected(kept.error());
     }
     if (!kept) {
-        context->warn(Text::tr("the certificates of this cluster may not be kept, and the next one "
-                               "has to ask for new ones: %1")
+        context->warn(Text::tr("the certificates of this cluster may not have been saved, so the "
+                               "next cluster has to request new ones: %1")
                 .arg(kept.error().toString()));
-        co_return Text::tr("goes on without");
+        co_return Text::tr("this step was skipped after an error");
     }
-    co_return *kept == 0 ? Text::tr("there are none") : Text::tr("%n kept", nullptr, *kept);
+    co_return *kept == 0 ? Text::tr("no certificates to save")
+                         : Text::tr("%n certificate(s) saved", nullptr, *kept);
 }
 
 } // namespace

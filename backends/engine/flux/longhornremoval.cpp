@@ -27,8 +27,9 @@ Async<void> awaitItsEndInGit(
     const KubernetesRef part = fluxKustomization(kPart);
     const auto isSeen = [](const QJsonObject &) { return true; };
     const auto isGone = [](const QJsonObject &object) { return object.isEmpty(); };
-    const auto tell
-        = [say](const QJsonObject &) { say(Text::tr("Flux to let go of %1").arg(kPart)); };
+    const auto tell = [say](const QJsonObject &) {
+        say(Text::tr("waiting for Flux to stop managing %1").arg(kPart));
+    };
     CASTELLO_CO_TRY(before, awaitObject(cluster, objects, part, isSeen, tell, stop));
     if (before.isEmpty()) {
         co_return {};
@@ -38,8 +39,9 @@ Async<void> awaitItsEndInGit(
     CASTELLO_CO_TRY(after, awaitObject(cluster, objects, part, isSeen, tell, stop));
     if (!after.isEmpty() && !isEnding(after)) {
         co_return failure(ErrorCode::Conflict,
-            Text::tr("the workloads repository still asks for Longhorn, in lines that somebody "
-                     "changed: take %1 out there, and deploy again. Nothing was removed")
+            Text::tr("the workloads repository still includes Longhorn, in lines that were edited "
+                     "outside Castello. Remove %1 from the repository and deploy again. Nothing "
+                     "was removed")
                 .arg(kPart));
     }
     CASTELLO_CO_CHECK(awaitObject(cluster, objects, part, isGone, tell, stop));
@@ -103,12 +105,12 @@ Async<QString> removeLonghorn(
             }
             const QString words = conditionMessage(**found, u"Ready"_s);
             say(isEnding(**found) && !words.isEmpty()
-                    ? Text::tr("Longhorn to be uninstalled: %1").arg(words)
-                    : Text::tr("Longhorn to be uninstalled"));
+                    ? Text::tr("waiting for Longhorn to be uninstalled: %1").arg(words)
+                    : Text::tr("waiting for Longhorn to be uninstalled"));
         }
         CASTELLO_CO_CHECK(cluster->clock->sleepFor(kPoll.after(attempt), stop));
     }
-    co_return Text::tr("is uninstalled");
+    co_return Text::tr("Longhorn is uninstalled");
 }
 
 } // namespace

@@ -104,7 +104,7 @@ void addAnswer(WebsiteAnswers &answers, const QString &host, const Result<HttpRe
     } else if (response.error().code == ErrorCode::PermissionDenied) {
         answers.untrusted.append(host);
     } else {
-        answers.failing.append(u"%1 (%2)"_s.arg(host, Text::tr("no answer")));
+        answers.failing.append(u"%1 (%2)"_s.arg(host, Text::tr("no response")));
         answers.detail = response.error().detail;
     }
 }
@@ -159,7 +159,8 @@ Async<WebsiteAnswers> awaitWebsites(ClusterPointer cluster, steps::Say say, std:
             co_return answers;
         }
         if (std::exchange(said, answers.failing) != answers.failing) {
-            say(Text::tr("Waiting up to ten minutes for these hosts: %1").arg(said.join(", "_L1)));
+            say(Text::tr("Waiting up to ten minutes for these Ingress hosts: %1")
+                    .arg(said.join(", "_L1)));
         }
         CASTELLO_CO_CHECK(cluster->clock->sleepFor(kWebsitePause, stop));
     }

@@ -131,7 +131,8 @@ Result<QString> writeTakenVersions(const Site &site)
         const YamlValue *now = findYamlValue(all, splitYamlPath(change.key).value());
         if (now != nullptr && now->text() != change.before && now->text() != change.after) {
             return failure(ErrorCode::Conflict,
-                Text::tr("%1 of %2 was changed meanwhile; deploy again").arg(change.key, file));
+                Text::tr("the value of %1 in %2 was changed in the meantime; deploy again")
+                    .arg(change.key, file));
         }
         if (const auto edited = document->set(change.key, change.after); !edited) {
             return std::unexpected(edited.error());

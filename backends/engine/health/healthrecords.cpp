@@ -151,8 +151,8 @@ void HealthRecords::noteOutcome(bool isWritten, const QString &why)
 {
     if (!isWritten) {
         m_trouble = failure(ErrorCode::PermissionDenied,
-            Text::tr("events and usage cannot be kept in %1; make room there, or make the folder "
-                     "writable")
+            Text::tr("events and usage data cannot be saved in %1; free up disk space, or make the "
+                     "folder writable")
                 .arg(QDir::toNativeSeparators(m_folder)),
             why)
                         .error();

@@ -113,7 +113,8 @@ Result<LogSource> findLog(const ObservedCastle &seen, const QString &name)
         const QList<LogSource> logs = healthOf(seen, workload).logs;
         if (logs.isEmpty()) {
             return failure(ErrorCode::NotFound,
-                Text::tr("%1 has no pod, and so no log; its events say why").arg(name));
+                Text::tr("%1 has no pods, so it has no log; check its events for the cause")
+                    .arg(name));
         }
         return logs.first();
     });

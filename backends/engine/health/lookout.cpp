@@ -89,7 +89,8 @@ Async<InspectedMachine> askMachine(
     if (!services) {
         const bool isLate = services.error().code == ErrorCode::Cancelled;
         machine.talosTrouble = isLate
-            ? failure(ErrorCode::Timeout, Text::tr("%1 does not answer.").arg(machine.name)).error()
+            ? failure(ErrorCode::Timeout, Text::tr("%1 does not respond.").arg(machine.name))
+                  .error()
             : services.error();
         co_return machine;
     }
@@ -248,8 +249,8 @@ Async<LookoutPointer> inspect(SitePointer site, std::stop_token stop)
             co_return std::unexpected(lookout->seen.providerTroubles.first());
         }
         co_return failure(ErrorCode::NotFound,
-            Text::tr("the secrets %1 are not here, without which no machine answers; restore the "
-                     "file from Git")
+            Text::tr("the secrets file %1 is missing, and the machines cannot be accessed without "
+                     "it; restore the file from Git")
                 .arg(bundlePath(*site)));
     }
     CASTELLO_CO_CHECK(lookAtObjects(lookout, Watched::KubernetesNodes, stop));

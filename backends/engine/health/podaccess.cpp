@@ -92,12 +92,13 @@ Async<void> forwardPort(
     order.port = order.port != 0 ? order.port : firstPortOf(lookout->seen, *pod);
     if (order.port == 0) {
         co_return failure(ErrorCode::InvalidInput,
-            Text::tr("%1 declares no port; name the one that it listens on").arg(pod->toString()));
+            Text::tr("%1 declares no port; specify the port that it listens on")
+                .arg(pod->toString()));
     }
     QTcpServer server;
     if (!server.listen(QHostAddress::LocalHost, order.localPort)) {
         co_return failure(ErrorCode::Conflict,
-            Text::tr("port %1 of this computer cannot be used; name another one")
+            Text::tr("port %1 of this computer cannot be used; choose another port")
                 .arg(order.localPort),
             server.errorString());
     }

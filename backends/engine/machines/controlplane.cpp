@@ -95,7 +95,7 @@ Async<QList<Trouble>> failingStaticPods(
     co_return troubles;
 }
 
-/// What is still missing, as the end of “waiting for …”; empty if nothing is.
+/// What is still missing, as a phrase that begins with “waiting for”; empty if nothing is.
 Async<QString> findInstability(ClusterPointer cluster, Machine machine, std::stop_token stop)
 {
     const auto outdated = co_await findOutdatedPod(cluster, machine, stop);
@@ -103,18 +103,18 @@ Async<QString> findInstability(ClusterPointer cluster, Machine machine, std::sto
         co_return std::unexpected(outdated.error());
     }
     if (outdated && !outdated->isEmpty()) {
-        co_return Text::tr("%1 to run with the current config").arg(*outdated);
+        co_return Text::tr("waiting for %1 to run with the current config").arg(*outdated);
     }
     CASTELLO_CO_TRY(isSilent, isApiServerSilent(cluster, machine, stop));
     co_return !outdated || isSilent
-        ? Text::tr("kube-apiserver on %1 to stay ready").arg(machine.name)
+        ? Text::tr("waiting for kube-apiserver on %1 to stay ready").arg(machine.name)
         : QString();
 }
 
 Error unstableControlPlane(
     const QString &machine, const QString &condition, const QList<Trouble> &troubles)
 {
-    QStringList lines {Text::tr("Timed out waiting for %1.").arg(condition)};
+    QStringList lines {Text::tr("Timed out %1.").arg(condition)};
     std::ranges::transform(troubles, std::back_inserter(lines), &Trouble::toString);
     return {ErrorCode::Unexpected,
         Text::tr(
@@ -150,16 +150,18 @@ Async<QString> awaitControlPlane(
         CASTELLO_CO_TRY(missing, findInstability(cluster, machine, stop));
         const auto now = cluster->clock->now();
         if (missing.isEmpty() && now - steadySince < kSteadyTime) {
-            context->report(Text::tr("kube-apiserver on %1 to stay ready").arg(machine.name));
+            context->report(
+                Text::tr("waiting for kube-apiserver on %1 to stay ready").arg(machine.name));
             CASTELLO_CO_CHECK(cluster->clock->sleepFor(kBetweenChecks, stop));
             continue;
         }
         CASTELLO_CO_TRY(troubles, failingStaticPods(cluster, machine, stop));
         if (missing.isEmpty() && troubles.isEmpty()) {
-            co_return Text::tr("is stable");
+            co_return Text::tr("the control plane is stable");
         }
         if (missing.isEmpty()) {
-            missing = Text::tr("%1 to run with the current config").arg(troubles.first().part);
+            missing = Text::tr("waiting for %1 to run with the current config")
+                          .arg(troubles.first().part);
         }
         const bool crashes = std::ranges::any_of(troubles, isCrashingApiServer);
         if (crashes && !firstCrash) {

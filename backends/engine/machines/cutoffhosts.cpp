@@ -125,10 +125,9 @@ Async<void> observeCutOffHosts(ClusterPointer cluster, ObservedWorld *world, std
         vm.isRunning = runs;
         vm.name = runs ? answer->name : vm.name; // which its provider may have forgotten
         if (runs && !vm.trouble.isEmpty()) {
-            vm.trouble
-                = Text::tr("%1 runs, but its host %2 is cut off from the others; see that the "
-                           "host reaches the others again")
-                      .arg(answer->name, vm.host.host);
+            vm.trouble = Text::tr("%1 is running, but its host %2 is cut off from the other hosts; "
+                                  "restore the connection between the hosts")
+                             .arg(answer->name, vm.host.host);
         }
         if (runs || isMember) {
             ObservedMachine &machine = world->machines[answer->machine];

@@ -66,7 +66,7 @@ Async<void> installInBoot(const Fitting *it, QString installer, QString boot)
         co_return co_await it->cluster->clock->sleepFor(kUnheardInstaller, it->stop);
     }
     co_await it->cluster->registerSchematicOf(it->machine, it->stop); // else the pull says so
-    it->context->report(Text::tr("the machine to pull %1").arg(installer));
+    it->context->report(Text::tr("waiting for the machine to pull %1").arg(installer));
     const auto pulled
         = co_await it->ask<QString>([&] { return it->talos->pullInstaller(installer, it->stop); });
     if (!pulled) {
@@ -75,7 +75,7 @@ Async<void> installInBoot(const Fitting *it, QString installer, QString boot)
     if (const auto noted = it->context->record(kInstalledFact, boot); !noted) {
         co_return noted;
     }
-    it->context->report(Text::tr("the system extensions to be installed"));
+    it->context->report(Text::tr("waiting for the system extensions to be installed"));
     const auto outcome = co_await it->talos->install(*pulled, it->stop);
     if (!outcome && mayPass(outcome.error())) {
         co_return co_await it->cluster->clock->sleepFor(kUnheardInstaller, it->stop);
@@ -100,7 +100,7 @@ Async<QString> leaveBoot(const Fitting *it, QString boot)
     if (now && stage && stage->stage != TalosStage::Stage::Rebooting) {
         co_await it->talos->reboot(it->stop); // looked at again
     }
-    co_return Text::tr("the machine to come back from its reboot");
+    co_return Text::tr("waiting for the machine to finish rebooting");
 }
 
 } // namespace
@@ -123,7 +123,8 @@ Async<void> installExtensions(
         }
         if (round == kMostExtensionRounds) {
             co_return failure(ErrorCode::Unexpected,
-                Text::tr("%1 still lacks %2 after installing %3; look at its console")
+                Text::tr(
+                    "%1 still lacks %2 after installing the Talos image %3; look at its console")
                     .arg(fitting.machine.name, lacking, installer));
         }
         CASTELLO_CO_TRY(boot, fitting.ask<QString>([&] { return fitting.talos->bootId(stop); }));
@@ -135,8 +136,7 @@ Async<void> installExtensions(
         CASTELLO_CO_CHECK(awaitNoObstacle(cluster,
             look,
             10min,
-            Text::tr("the deploy has waited in vain for %1; look at the machine's console, and "
-                     "deploy again"),
+            Text::tr("the deploy timed out %1; check the machine's console, and deploy again"),
             context,
             stop));
     }

@@ -40,7 +40,7 @@ Async<std::optional<KubernetesNode>> awaitOwnKubernetesNode(ClusterPointer clust
         if (own || !mayPass(own.error())) {
             co_return own;
         }
-        context->report(Text::tr("the Kubernetes API to answer"));
+        context->report(Text::tr("waiting for the Kubernetes API to respond"));
         CASTELLO_CO_CHECK(cluster->clock->sleepFor(kPoll.after(attempt), stop));
     }
 }
@@ -60,9 +60,9 @@ Async<void> requirePodNetwork(
             return refOf(set).name == u"kube-proxy";
         })) {
         co_return failureWithRemedy(ErrorCode::NotFound,
-            Text::tr(
-                "the machine has joined and needs a pod network, which “cni: none” leaves to you"),
-            {Text::tr("Install yours, then deploy again. To get access, run"),
+            Text::tr("the machine has joined the cluster and needs a pod network, but Castello "
+                     "installs none with “cni: none”"),
+            {Text::tr("Install your CNI, then deploy again. To get access to the cluster, run"),
                 cluster->suggest(Suggestion::Kubeconfig)});
     }
     co_return {};
@@ -71,13 +71,13 @@ Async<void> requirePodNetwork(
 Async<QString> fetchKubeconfig(
     ClusterPointer cluster, Step, StepNotes *context, std::stop_token stop)
 {
-    context->report(Text::tr("a control plane to hand out the kubeconfig"));
+    context->report(Text::tr("waiting for a control plane to provide the kubeconfig"));
     for (int attempt = 0;; ++attempt) {
         for (const Machine &machine : cluster->controlPlanes()) {
             const auto kubeconfig = co_await cluster->runningTalos(machine)->kubeconfig(stop);
             if (kubeconfig) {
                 CASTELLO_CO_TRY(folder, keepKubeconfig(cluster->site, *kubeconfig, stop));
-                co_return Text::tr("kept encrypted in %1").arg(folder);
+                co_return Text::tr("the kubeconfig is stored encrypted in %1").arg(folder);
             }
             if (!mayPass(kubeconfig.error())) {
                 co_return std::unexpected(kubeconfig.error());
@@ -90,8 +90,8 @@ Async<QString> fetchKubeconfig(
 Async<QString> awaitKubernetes(
     ClusterPointer cluster, Step, StepNotes *context, std::stop_token stop)
 {
-    const QString condition
-        = Text::tr("the Kubernetes API to be ready at %1").arg(clusterEndpointUrl(cluster->castle));
+    const QString condition = Text::tr("waiting for the Kubernetes API to be ready at %1")
+                                  .arg(clusterEndpointUrl(cluster->castle));
     context->report(condition);
     const auto kubernetes = cluster->kubernetes();
     if (!kubernetes) {
@@ -100,7 +100,8 @@ Async<QString> awaitKubernetes(
     for (int attempt = 0;; ++attempt) {
         const auto isReady = co_await kubernetes->readyz(stop);
         if (isReady) {
-            co_return Text::tr("answers at %1").arg(clusterEndpointUrl(cluster->castle));
+            co_return Text::tr("the Kubernetes API responds at %1")
+                .arg(clusterEndpointUrl(cluster->castle));
         }
         if (!mayPass(isReady.error())) {
             co_return std::unexpected(isReady.error());
@@ -120,7 +121,7 @@ Async<QString> awaitReady(
     }
     int looksAtNotReady = 0;
     for (int attempt = 0;; ++attempt) {
-        QString condition = Text::tr("the Kubernetes node to be Ready");
+        QString condition = Text::tr("waiting for the Kubernetes node to be Ready");
         const auto own = co_await kubernetes->kubernetesNode(step.subject, stop);
         if (!own && !mayPass(own.error())) {
             co_return std::unexpected(own.error());
@@ -132,13 +133,14 @@ Async<QString> awaitReady(
             if (!missing && !mayPass(missing.error())) {
                 co_return std::unexpected(missing.error());
             }
-            condition = missing ? missing->condition : Text::tr("the machine to report its state");
+            condition = missing ? missing->condition
+                                : Text::tr("waiting for the machine to report its state");
         }
         if (!isReady && own && *own && ++looksAtNotReady == kLooksForPodNetwork) {
             CASTELLO_CO_CHECK(requirePodNetwork(cluster, *kubernetes, stop));
         }
         if (condition.isEmpty()) {
-            co_return Text::tr("is Ready");
+            co_return Text::tr("the node is Ready");
         }
         CASTELLO_CO_CHECK(reportWait(cluster, step, context, condition, attempt, stop));
         CASTELLO_CO_CHECK(cluster->clock->sleepFor(kPoll.after(attempt), stop));
@@ -156,9 +158,9 @@ Async<QString> deleteKubernetesNode(
     for (int attempt = 0;; ++attempt) {
         CASTELLO_CO_TRY(own, awaitOwnKubernetesNode(cluster, *kubernetes, step, context, stop));
         if (!own) {
-            co_return Text::tr("is no Kubernetes node any more");
+            co_return Text::tr("the machine is no longer a Kubernetes node");
         }
-        context->report(Text::tr("the Kubernetes node to be deleted"));
+        context->report(Text::tr("waiting for the Kubernetes node to be deleted"));
         const auto deleted = co_await kubernetes->deleteKubernetesNode(own->name, stop);
         if (!deleted && !mayPass(deleted.error())) {
             co_return std::unexpected(deleted.error());
@@ -182,7 +184,7 @@ Async<QString> cordonAndDrain(
         awaitEtcdElsewhere(cluster, step, context, stop)); // it may not come back soon
     CASTELLO_CO_TRY(own, awaitOwnKubernetesNode(cluster, *kubernetes, step, context, stop));
     if (!own) {
-        co_return Text::tr("is no Kubernetes node any more");
+        co_return Text::tr("the machine is no longer a Kubernetes node");
     }
     for (int attempt = 0; !own->isUnschedulable; ++attempt) { // else a person did, and it stays so
         const auto cordoned = co_await kubernetes->cordon(own->name, stop);
@@ -190,7 +192,7 @@ Async<QString> cordonAndDrain(
             break;
         }
         if (cordoned.error().code == ErrorCode::NotFound) {
-            co_return Text::tr("is no Kubernetes node any more");
+            co_return Text::tr("the machine is no longer a Kubernetes node");
         }
         if (!mayPass(cordoned.error())) {
             co_return std::unexpected(cordoned.error());
@@ -199,8 +201,9 @@ Async<QString> cordonAndDrain(
     }
     const auto progress = [context](const DrainProgress &drain) {
         context->report(drain.blockedPod.isEmpty()
-                ? Text::tr("pods to be evicted (%1 left)").arg(drain.remaining)
-                : Text::tr("%1 to be allowed to leave: %2").arg(drain.blockedPod, drain.reason));
+                ? Text::tr("waiting for pods to be evicted (%1 left)").arg(drain.remaining)
+                : Text::tr("waiting until %1 can be evicted: %2")
+                      .arg(drain.blockedPod, drain.reason));
     };
     const DrainScope scope = cluster->findMachine(*step.machine) != nullptr
         ? DrainScope::WhatMovesOn // it comes back
@@ -212,7 +215,7 @@ Async<QString> cordonAndDrain(
         CASTELLO_CO_TRY(explained, withBlockingVolumes(cluster, own->name, drained.error(), stop));
         co_return std::unexpected(explained);
     }
-    co_return Text::tr("is empty");
+    co_return Text::tr("the node is drained");
 }
 
 Async<QString> uncordon(ClusterPointer cluster, Step step, StepNotes *context, std::stop_token stop)
@@ -224,15 +227,16 @@ Async<QString> uncordon(ClusterPointer cluster, Step step, StepNotes *context, s
     for (int attempt = 0;; ++attempt) {
         CASTELLO_CO_TRY(own, awaitOwnKubernetesNode(cluster, *kubernetes, step, context, stop));
         if (!own || !own->isCordonedByUs) {
-            co_return own && own->isUnschedulable ? Text::tr("stays cordoned, as somebody left it")
-                                                  : Text::tr("takes pods");
+            co_return own && own->isUnschedulable
+                ? Text::tr("the node stays cordoned, because it was cordoned manually")
+                : Text::tr("the node is schedulable");
         }
         auto done = co_await setOutOfService(kubernetes->objects(), own->name, false, stop);
         if (done) {
             done = co_await kubernetes->uncordon(own->name, stop);
         }
         if (done) {
-            co_return Text::tr("takes pods again");
+            co_return Text::tr("the node is schedulable again");
         }
         if (!mayPass(done.error())) {
             co_return std::unexpected(done.error());

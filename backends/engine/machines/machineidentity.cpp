@@ -45,9 +45,8 @@ Result<void> requirePlannedMachine(const Machine &machine, const MachineFacts &f
 {
     if (facts.systemUuid != machine.id.uuid) {
         return failure(ErrorCode::Conflict,
-            Text::tr(
-                "another machine answers at %1: its SMBIOS UUID is %2, not %3. Free the address, "
-                "then deploy again")
+            Text::tr("another machine responds at %1: its SMBIOS UUID is %2, not %3. Free the "
+                     "address, then deploy again")
                 .arg(machine.address().toString(),
                     facts.systemUuid.toString(QUuid::WithoutBraces),
                     machine.id.toString()));
@@ -58,13 +57,13 @@ Result<void> requirePlannedMachine(const Machine &machine, const MachineFacts &f
     });
     if (!hasMac) {
         return failure(ErrorCode::Conflict,
-            Text::tr(
-                "%1 has no network card with the planned address %2; destroy and deploy it again")
+            Text::tr("%1 has no network interface with the planned MAC address %2; destroy the "
+                     "machine and deploy again")
                 .arg(machine.name, mac.toString()));
     }
     if (const QStringList missing = missingDisks(machine, facts.disks); !missing.isEmpty()) {
         return failure(ErrorCode::Conflict,
-            Text::tr("%1 has no disk of %2 as planned; destroy and deploy it again")
+            Text::tr("%1 lacks a planned disk of size %2; destroy the machine and deploy again")
                 .arg(machine.name, missing.join(u", "_s)));
     }
     return {};

@@ -28,14 +28,15 @@ Async<Missing> missingOnMachine(ClusterPointer cluster, MachineId id, std::stop_
     CASTELLO_CO_TRY(seen, talos->stage(stop));
     if (!seen.isReady) {
         co_return Missing {
-            withTalosWords(Text::tr("all services of the machine to run"), seen.unmetConditions),
+            withTalosWords(
+                Text::tr("waiting for all services of the machine to run"), seen.unmetConditions),
             true};
     }
     // One that goes down checks nothing, and so says ready. Source: Talos v1.13.9
     // controllers/runtime/machine_status.go.
     // `booting` lasts as long as any extension waits for its config, on a machine that works.
     if (seen.stage != TalosStage::Stage::Running && seen.stage != TalosStage::Stage::Booting) {
-        co_return Missing {Text::tr("Talos to be in its stage “running”"), true};
+        co_return Missing {Text::tr("waiting for Talos to reach the stage “running”"), true};
     }
     if (machine->dataDisks.isEmpty() || !cluster->castle.components.longhorn) {
         co_return Missing {};
@@ -44,7 +45,8 @@ Async<Missing> missingOnMachine(ClusterPointer cluster, MachineId id, std::stop_
     CASTELLO_CO_TRY(hasIscsi, talos->isServiceHealthy(kIscsiService, stop));
     // A machine that needs another image gets the service with its upgrade, which comes last.
     if (!hasIscsi && !cluster->world.machines.value(id).needsImage) {
-        co_return Missing {withTalosWords(Text::tr("the iSCSI service to run"), {kIscsiService})};
+        co_return Missing {
+            withTalosWords(Text::tr("waiting for the iSCSI service to run"), {kIscsiService})};
     }
     for (const VolumeSettings &volume : volumes) {
         if (volume.slot == 0) {
@@ -53,8 +55,8 @@ Async<Missing> missingOnMachine(ClusterPointer cluster, MachineId id, std::stop_
         const QString name = volumeStatusId(volume, *cluster->site->contract);
         CASTELLO_CO_TRY(isReady, talos->isVolumeReady(name, stop));
         if (!isReady) {
-            co_return Missing {
-                withTalosWords(Text::tr("the volume %1 to be ready").arg(volume.name), {name})};
+            co_return Missing {withTalosWords(
+                Text::tr("waiting for the volume %1 to be ready").arg(volume.name), {name})};
         }
     }
     co_return Missing {};

@@ -42,7 +42,7 @@ Result<Secret> configFor(const Cluster &cluster, const Machine &machine)
 {
     if (!cluster.hasAccess()) {
         return failure(ErrorCode::NotFound,
-            Text::tr("the secrets for %1 are not there; deploy again").arg(machine.name));
+            Text::tr("the secrets for %1 are missing; deploy again").arg(machine.name));
     }
     return cluster.machineConfig(machine).transform(
         [](const GeneratedFile &config) { return Secret(config.content); });
@@ -138,8 +138,8 @@ Async<void> noteConfig(
                            const ObservedVm &vm) -> Result<OwnershipClaim> {
         if (!vm.claim || vm.claim->machine != machine.uuid) {
             return failure(ErrorCode::Conflict,
-                Text::tr("VM %1 is not %2 any more, or not surely ours: nothing was done to it. "
-                         "Look at it and plan again")
+                Text::tr("VM %1 is no longer the machine %2, or may not belong to this cluster, so "
+                         "it was not changed. Check the VM and plan again")
                     .arg(vm.id, step.subject));
         }
         OwnershipClaim wanted = *vm.claim;

@@ -30,9 +30,9 @@ Async<void> requireKeptConfig(ClusterPointer cluster, IpAddress address, std::st
     const auto stage = co_await cluster->talos(address, TalosMaintenance {})->stage(stop);
     if (stage && stage->stage == TalosStage::Stage::Maintenance) {
         co_return failure(ErrorCode::NotFound,
-            Text::tr(
-                "the machine is in maintenance mode again: its installation failed, or it was "
-                "restarted meanwhile. See that it can pull its installer image, and deploy again"),
+            Text::tr("the machine is in maintenance mode again: its installation failed, or it was "
+                     "restarted in the meantime. Check that it can pull its installer image, and "
+                     "deploy again"),
             QStringLiteral("installer [Failed]"));
     }
     co_return {};
@@ -71,7 +71,7 @@ Async<ApplyTime> offerConfig(ClusterPointer cluster,
     CASTELLO_CO_TRY(uuid, talos->systemUuid(stop));
     if (uuid != cluster->systemUuidOf(machine.id)) {
         co_return failure(ErrorCode::InvalidInput,
-            Text::tr("another machine answers in place of %1; nothing was sent to it")
+            Text::tr("another machine responds at the address of %1; nothing was sent to it")
                 .arg(machine.name));
     }
     CASTELLO_CO_TRY(judged, talos->applyConfiguration(config, ApplyTime::Soon, stop));
@@ -92,14 +92,14 @@ Async<QString> applyInMaintenance(
     }
     CASTELLO_CO_TRY(presence, lookForSomebody(cluster, machine->address(), stop));
     if (presence.kind == TalosPresence::Kind::Running) {
-        co_return Text::tr("has its config already");
+        co_return Text::tr("the machine already has its Talos config");
     }
     if (presence.kind == TalosPresence::Kind::Nobody && wasSentConfig(*cluster, machine->id)) {
-        co_return Text::tr("takes the config that an earlier run sent");
+        co_return Text::tr("the machine is applying the config that an earlier run sent");
     }
     if (presence.kind != TalosPresence::Kind::Maintenance) {
         co_return std::unexpected(presence.trouble.value_or(Error {ErrorCode::Unreachable,
-            Text::tr("%1 does not wait for its config any more; deploy again").arg(step.subject),
+            Text::tr("%1 is no longer waiting for its config; deploy again").arg(step.subject),
             {},
             {}}));
     }
@@ -111,11 +111,11 @@ Async<QString> applyInMaintenance(
     // Again, right before the keys leave us: the machine at this address may have changed.
     CASTELLO_CO_CHECK(checkIdentity(talos, *machine, stop));
     const Secret bytes(config->content);
-    context->report(Text::tr("the machine to check the config"));
+    context->report(Text::tr("waiting for the machine to validate the config"));
     CASTELLO_CO_TRY(dryRun, talos->applyConfiguration(bytes, ApplyTime::Soon, stop));
     CASTELLO_CO_CHECK(noteConfig(cluster, step, bytes, context, stop));
     CASTELLO_CO_CHECK(checkIdentity(talos, *machine, stop)); // the note may have waited for minutes
-    context->report(Text::tr("the machine to take the config"));
+    context->report(Text::tr("waiting for the machine to accept the config"));
     const auto applied = co_await talos->applyConfiguration(bytes, ApplyTime::Now, stop);
     // A lost answer, and a config that it is taking already, are settled by the next step, which
     // waits for the cluster's certificate.
@@ -123,7 +123,7 @@ Async<QString> applyInMaintenance(
         && applied.error().code != ErrorCode::Conflict) {
         co_return std::unexpected(applied.error());
     }
-    co_return Text::tr("took its config");
+    co_return Text::tr("the machine accepted its Talos config");
 }
 
 Async<QString> awaitMaintenance(
@@ -133,11 +133,12 @@ Async<QString> awaitMaintenance(
     if (!machine) {
         co_return std::unexpected(machine.error());
     }
-    context->report(Text::tr("the Talos API to answer at %1").arg(machine->address().toString()));
+    context->report(
+        Text::tr("waiting for the Talos API to respond at %1").arg(machine->address().toString()));
     for (int attempt = 0;; ++attempt) {
         CASTELLO_CO_TRY(presence, cluster->presence(machine->address(), stop));
         if (presence.kind == TalosPresence::Kind::Running) {
-            co_return Text::tr("has its config already");
+            co_return Text::tr("the machine already has its Talos config");
         }
         if (presence.kind == TalosPresence::Kind::Stranger) {
             co_return std::unexpected(presence.trouble.value_or(Error {}));
@@ -146,7 +147,8 @@ Async<QString> awaitMaintenance(
             const MachineApiPointer talos = cluster->talos(machine->address(), TalosMaintenance {});
             const auto checked = co_await checkIdentity(talos, *machine, stop);
             if (checked) {
-                co_return Text::tr("waits for its config at %1").arg(machine->address().toString());
+                co_return Text::tr("the machine at %1 is ready for its Talos config")
+                    .arg(machine->address().toString());
             }
             if (checked.error().code == ErrorCode::Conflict || !mayPass(checked.error())) {
                 co_return std::unexpected(checked.error());
@@ -170,7 +172,8 @@ Async<QString> applyConfig(
 Async<QString> awaitTalos(
     ClusterPointer cluster, Step step, StepNotes *context, std::stop_token stop)
 {
-    context->report(Text::tr("the Talos API to answer with the cluster's certificate"));
+    context->report(
+        Text::tr("waiting for the Talos API to respond with the cluster's certificate"));
     bool wasInstalling = false;
     for (int attempt = 0;; ++attempt) {
         if (cluster->vms.contains(*step.machine)) { // it may live where it was before
@@ -186,10 +189,10 @@ Async<QString> awaitTalos(
             if (isOnDisk.value_or(false)) {
                 CASTELLO_CO_CHECK(learnSystemUuid(cluster, *step.machine, stop));
                 CASTELLO_CO_CHECK(installExtensions(cluster, step, version->tag, context, stop));
-                co_return Text::tr("runs Talos %1").arg(version->tag);
+                co_return Text::tr("the machine runs Talos %1").arg(version->tag);
             }
             wasInstalling = true;
-            context->report(Text::tr("Talos to run from its disk"));
+            context->report(Text::tr("waiting for Talos to boot from disk"));
             CASTELLO_CO_CHECK(cluster->clock->sleepFor(kPoll.after(attempt), stop));
             continue;
         }
@@ -197,8 +200,8 @@ Async<QString> awaitTalos(
             CASTELLO_CO_CHECK(requireKeptConfig(cluster, *address, stop));
         }
         if (attempt >= kUsualAttempts) {
-            context->report(
-                Text::tr("the Talos API to answer with the cluster's certificate; it says: %1")
+            context->report(Text::tr("waiting for the Talos API to respond with the cluster's "
+                                     "certificate; last error: %1")
                     .arg(version.error().toString()));
         }
         // The certificate changes while the machine takes its config, so distrust passes too.
@@ -245,14 +248,14 @@ Async<QString> sendConfig(ClusterPointer cluster,
     const MachineApiPointer talos = cluster->runningTalos(*machine);
     const bool moves
         = !machine->interfaces.isEmpty() && cluster->addressOf(machine->id) != machine->address();
-    context->report(Text::tr("the machine to check the config"));
+    context->report(Text::tr("waiting for the machine to validate the config"));
     for (int attempt = 0;; ++attempt) {
         const auto offered = co_await offerConfig(cluster, talos, *machine, bytes, moves, stop);
         if (offered) {
             CASTELLO_CO_CHECK(noteConfig(cluster, step, bytes, context, stop));
             co_return *offered == ApplyTime::NextStart
-                ? Text::tr("takes its new config when it starts again")
-                : Text::tr("has its new config");
+                ? Text::tr("the machine will apply its new config at the next boot")
+                : Text::tr("the machine has its new Talos config");
         }
         // Sending the same config twice is the same as once.
         if (!mayPass(offered.error())) {

@@ -67,22 +67,23 @@ QString otherOwner(const Cluster &cluster, const ObservedVm &vm)
 QString objectionTo(const Cluster &cluster, const ObservedVm &vm)
 {
     if (!vm.trouble.isEmpty()) {
-        return Text::tr("it could not be read (%1)").arg(vm.trouble);
+        return Text::tr("the VM could not be read (%1)").arg(vm.trouble);
     }
     if (vm.digest.isEmpty()) {
-        return Text::tr("it is a container");
+        return Text::tr("it is an LXC container, not a VM");
     }
     if (vm.isTemplate) {
-        return Text::tr("it is a template; clone it and adopt the clone");
+        return Text::tr("it is a VM template; clone it and adopt the clone");
     }
     if (const QString owner = otherOwner(cluster, vm); !owner.isEmpty()) {
-        return Text::tr("it belongs to another castle (%1); destroy it there").arg(owner);
+        return Text::tr("the VM belongs to another castle (%1); destroy it from that castle")
+            .arg(owner);
     }
     if (!vm.lock.isEmpty()) {
-        return Text::tr("it is locked (%1); wait until that has ended").arg(vm.lock);
+        return Text::tr("the VM is locked (%1); wait until the lock is released").arg(vm.lock);
     }
     if (vm.isRunning) {
-        return Text::tr("it runs; shut it down first");
+        return Text::tr("the VM is running; shut it down first");
     }
     return {};
 }
@@ -94,7 +95,8 @@ QString objectionOfOwner(const Cluster &cluster, const ObservedVm &vm)
     for (const auto &owned : {now.ours, now.unfinished}) {
         if (const MachineId id = owned.key(vm); !id.uuid.isNull()) {
             const auto claim = vm.claim;
-            return Text::tr("it is %1 of this castle already").arg(claim->machineName);
+            return Text::tr("the VM is already the machine %1 of this castle")
+                .arg(claim->machineName);
         }
     }
     return {};
@@ -106,23 +108,24 @@ QString objectionTo(const Cluster &cluster, const Machine &machine, const Observ
     const Ownership &now = cluster.ownership;
     for (const auto &owned : {now.ours, now.unfinished}) {
         if (owned.contains(machine.id)) {
-            return Text::tr("%1 is VM %2 already; take that one away first")
+            return Text::tr("%1 already exists as VM %2; remove that VM first")
                 .arg(machine.name)
                 .arg(owned.value(machine.id).id);
         }
     }
     if (const auto claim = vm.claim;
         claim && claim->machine != machine.id.uuid && claim->hasConfig()) {
-        return Text::tr("it is a copy of %1 with the same address inside; destroy it by hand")
+        return Text::tr(
+            "the VM is a copy of %1 and is configured with the same address; destroy it manually")
             .arg(claim->machineName);
     }
     QList<ObservedVm> then = cluster.world.vms;
     std::ranges::replace(then, vm, adopted(cluster, machine, vm));
     const Ownership ownership = classifyOwnership(cluster.castleId, cluster.castle.name, then);
     if (!ownership.ours.contains(machine.id)) {
-        return Remedy(
-            Text::tr("Delete that VM first; to find it, run"), cluster.suggest(Suggestion::Status))
-            .after(Text::tr("another VM bears the identity of %1 as well").arg(machine.name));
+        return Remedy(Text::tr("Delete the duplicate VM first; to find it, run"),
+            cluster.suggest(Suggestion::Status))
+            .after(Text::tr("another VM is also tagged as the machine %1").arg(machine.name));
     }
     return {};
 }
@@ -162,7 +165,7 @@ Async<Adoption> proposeAdoption(
     });
     if (vm == cluster->world.vms.cend()) {
         co_return failure(ErrorCode::NotFound,
-            Text::tr("there is no VM %1 in sight; %2")
+            Text::tr("VM %1 does not exist or is not visible to Castello; %2")
                 .arg(id, cluster->providerOf(machine.host)->adviceOnUnseenVm()));
     }
     for (const QString &objection : {objectionOfOwner(*cluster, *vm),
@@ -178,8 +181,8 @@ Async<Adoption> proposeAdoption(
     for (const AttributeChange &change : drift) {
         if (isDisk(change)) {
             co_return refusal(*vm,
-                Text::tr("its disks must be as the castle says, and they are never touched here "
-                         "(%1: %2, wanted %3); add or grow them by hand")
+                Text::tr("the VM's disks must match the castle file, because adoption never "
+                         "changes disks (%1: found %2, expected %3); add or enlarge them manually")
                     .arg(change.attribute,
                         change.before.isEmpty() ? Text::tr("none", "a disk") : change.before,
                         change.after));
@@ -199,9 +202,10 @@ Async<ObservedVm> adoptVm(Adoption adoption, std::stop_token stop)
     const ObservedVm now = seen->vms.value(adoption.machine.id);
     if (now.id != adoption.vm.id || now.host.provider != adoption.vm.host.provider) {
         co_return failureWithRemedy(ErrorCode::Conflict,
-            Text::tr("VM %1 was marked as %2, but is not recognised as that machine")
+            Text::tr("VM %1 was tagged as the machine %2, but Castello does not recognise it as "
+                     "that machine")
                 .arg(adoption.vm.id, adoption.machine.name),
-            {Text::tr("To see why, run"), seen->suggest(Suggestion::Status)});
+            {Text::tr("To see the cause of this error, run"), seen->suggest(Suggestion::Status)});
     }
     co_return now;
 }
@@ -219,17 +223,19 @@ QStringList explanationOf(const Adoption &adoption)
             .arg(vm.cores)
             .arg(vm.memory.toString(), disks.join(", "_L1)));
     if (!vm.description.trimmed().isEmpty()) {
-        lines.append(Text::tr("Its notes, which stay:"));
+        lines.append(Text::tr("The VM's notes are kept:"));
         for (const QString &line : vm.description.trimmed().split(u'\n')) {
             lines.append(u"    "_s + line);
         }
     }
-    lines.append(Text::tr("It becomes %1. Its disks stay as they are; what changes:")
+    lines.append(
+        Text::tr("The VM becomes the machine %1. Its disks are not changed. These settings change:")
             .arg(adoption.machine.name));
     for (const AttributeChange &change : adoption.changes) {
         lines.append(u"  %1: %2 → %3"_s.arg(change.attribute, change.before, change.after));
     }
-    lines.append(Text::tr("  its SMBIOS UUID, its tags, a last line in its notes: whose it is"));
+    lines.append(Text::tr(
+        "  the VM's SMBIOS UUID, its tags, and a line added to its notes that records the owner"));
     return lines;
 }
 

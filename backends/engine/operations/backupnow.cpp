@@ -32,7 +32,7 @@ Result<QList<LivingVolume>> volumesToBackUp(const ObservedVolumes &seen, const Q
         return QList {volumes.at(claims.indexOf(claim))};
     }
     return failure(ErrorCode::NotFound,
-        claims.isEmpty() ? Text::tr("no claim has a volume; deploy the application first")
+        claims.isEmpty() ? Text::tr("no PVC has a volume; deploy the application first")
                          : Text::tr("%1 is not a PVC with a Longhorn volume. Name one of these: %2")
                                .arg(claim, claims.join(", "_L1)));
 }
@@ -56,9 +56,9 @@ Async<BackupsMade> backUpNow(SitePointer site, QString claim, steps::Say say, st
     }
     if (!cluster->world.isKubernetesReachable) {
         co_return failureWithRemedy(ErrorCode::Unreachable,
-            Text::tr("the Kubernetes API of %1 does not answer, so no backup was made")
+            Text::tr("the Kubernetes API of %1 does not respond, so no backup was made")
                 .arg(site->castle.name),
-            {Text::tr("To see why, run"), site->suggest(Suggestion::Health)});
+            {Text::tr("To see the cause of this error, run"), site->suggest(Suggestion::Health)});
     }
     CASTELLO_CO_TRY(access, VolumeAccess::open(cluster, say, stop));
     CASTELLO_CO_TRY(before, lookAtVolumes(access));

@@ -34,15 +34,17 @@ Async<DeathProof> proveDeath(LookoutPointer lookout, QString name, std::stop_tok
     if (object.isEmpty()) {
         co_return failureWithRemedy(ErrorCode::NotFound,
             Text::tr("%1 is not a Kubernetes node").arg(name),
-            {Text::tr("To see why, run"), lookout->cluster->suggest(Suggestion::Health)});
+            {Text::tr("To see the cause of this error, run"),
+                lookout->cluster->suggest(Suggestion::Health)});
     }
     // Whatever its provider says: a VM may have been moved on paper only.
     if (const auto talos = lookout->talos(name); talos && co_await (*talos)->version(stop)) {
-        co_return stillRuns(name, Text::tr("Talos answers there"));
+        co_return stillRuns(name, Text::tr("the machine's Talos API still responds"));
     }
     if (findCondition(object[u"status"], u"Ready").status != u"Unknown") {
         co_return failure(ErrorCode::Conflict,
-            Text::tr("Kubernetes has heard from %1 within the last minute; wait, and try again")
+            Text::tr("Kubernetes received a heartbeat from %1 within the last minute; wait, and "
+                     "try again")
                 .arg(name));
     }
     const QString host = machine.host.host;
@@ -51,22 +53,25 @@ Async<DeathProof> proveDeath(LookoutPointer lookout, QString name, std::stop_tok
             = co_await cluster->providerOf(machine.vm->host)->read(machine.vm->ref(), stop);
         const std::optional<ObservedVm> vm = read.value_or(std::nullopt);
         if (vm && (vm->isRunning || !vm->lock.isEmpty())) {
-            co_return stillRuns(name, Text::tr("%1 says that its VM runs, or is locked").arg(host));
+            co_return stillRuns(
+                name, Text::tr("%1 reports that the VM is running or locked").arg(host));
         }
         if (vm) {
-            co_return DeathProof {Text::tr("Its host %1 says that the VM is stopped.").arg(host)};
+            co_return DeathProof {
+                Text::tr("The VM's host %1 reports that the VM is stopped.").arg(host)};
         }
     }
     if (stop.stop_requested()) {
         co_return failure(ErrorCode::Cancelled, Text::tr("cancelled"));
     }
     if (isFenced(*cluster, machine)) {
-        co_return DeathProof {Text::tr("The HA manager has fenced its host %1.").arg(host)};
+        co_return DeathProof {Text::tr("The HA manager has fenced the VM's host %1.").arg(host)};
     }
     co_return DeathProof {
-        Text::tr("Nothing proves that it is off: a host that is only cut off does not answer "
-                 "either. If it still runs, two machines write to the same volumes and destroy "
-                 "them. Go on only if you have seen that %1 has no power.")
+        Text::tr("Castello cannot confirm that the machine is off: a host that has only lost its "
+                 "network does not respond either. If the machine is still running, two machines "
+                 "will write to the same volumes and destroy their data. Continue only if you have "
+                 "verified that %1 is powered off.")
             .arg(host),
         host};
 }

@@ -45,8 +45,8 @@ QString destroyCommand(const Site &site)
 /// For a move that is held up while the source is off.
 QString wayBack(const Site &source, const Site &target)
 {
-    return Text::tr("%1 is switched off and has its data. To give up the move: %2, delete %3 if it "
-                    "is there, then %4.")
+    return Text::tr("The cluster %1 is powered off and still has its data. To abandon the move to "
+                    "another provider, run %2, delete %3 if it exists, then run %4.")
         .arg(source.castle.name,
             u"“%1”"_s.arg(target.suggest(Suggestion::DestroyWithoutData).toString()),
             QDir::toNativeSeparators(
@@ -58,8 +58,9 @@ Result<void> requireOneCluster(const Cluster &source, const Cluster &target)
 {
     if (runsAnywhere(source) && !target.ownership.ours.isEmpty()) {
         return failure(ErrorCode::Conflict,
-            Text::tr("%1 and %2 both have machines, each with its own data; destroy the one that "
-                     "you do not need, and move again. For %1 that is %3, for %2 %4")
+            Text::tr("the clusters %1 and %2 both have machines, each with its own data. Destroy "
+                     "the cluster that you do not need, and repeat the move to another provider. "
+                     "To destroy %1, run %3; to destroy %2, run %4")
                 .arg(source.castle.name,
                     target.castle.name,
                     destroyCommand(*source.site),
@@ -82,8 +83,10 @@ Result<void> requireArrivedVolumes(const Site &source, const Cluster &target)
         if (holder == nullptr || holder->volume != kept.volume || holder->isRestoring
             || holder->isFaulted) {
             return failure(ErrorCode::Conflict,
-                Text::tr("%1 does not have the data of %2, so what is left of %3 stays. Destroy %1 "
-                         "(%4) and move again; or, if that data is not needed, destroy %3 (%5)")
+                Text::tr(
+                    "the new cluster %1 does not have the data of the PVC %2, so the remaining "
+                    "resources of the old cluster %3 are not destroyed. Destroy %1 (%4) and repeat "
+                    "the move of the cluster; or, if that data is not needed, destroy %3 (%5)")
                     .arg(target.castle.name,
                         kept.claim,
                         source.castle.name,
@@ -129,9 +132,10 @@ Async<void> requireAnswers(
     CASTELLO_CO_TRY(answers, awaitWebsites(there, say, stop));
     if (!answers.failing.isEmpty()) {
         co_return failure(ErrorCode::Unreachable,
-            Text::tr("what is left of %1 stays, because these hosts fail at %2: %3. Mend that and "
-                     "move again. If they need not answer, destroy %1 yourself (%4), then move "
-                     "again to finish")
+            Text::tr("the remaining resources of the old cluster %1 are not destroyed, because "
+                     "these Ingress hosts fail on the new cluster %2: %3. Fix them and repeat the "
+                     "move of the cluster. If you do not need these hosts, destroy %1 yourself "
+                     "(%4), then repeat the move to finish it")
                 .arg(source->castle.name,
                     target->castle.name,
                     answers.failing.join(", "_L1),
@@ -139,16 +143,17 @@ Async<void> requireAnswers(
             answers.detail);
     }
     if (!answers.answering.isEmpty()) {
-        say(Text::tr("These hosts answer at %1: %2")
+        say(Text::tr("These Ingress hosts respond at %1: %2")
                 .arg(answers.ingress, answers.answering.join(", "_L1)));
     }
     if (!answers.untrusted.isEmpty()) {
-        say(Text::tr("Traefik answers at %1, and these hosts have ready pods: %2. They got no "
-                     "request, as this computer does not trust their certificates.")
+        say(Text::tr("Traefik responds at %1, and these hosts have ready pods: %2. No request was "
+                     "sent to them, because this computer does not trust their certificates.")
                 .arg(answers.ingress, answers.untrusted.join(", "_L1)));
     }
     if (!answers.unchecked.isEmpty()) {
-        say(Text::tr("These hosts were not checked: %1").arg(answers.unchecked.join(", "_L1)));
+        say(Text::tr("These Ingress hosts were not checked: %1")
+                .arg(answers.unchecked.join(", "_L1)));
     }
     co_return {};
 }
@@ -219,7 +224,8 @@ Async<MoveOutlook> checkMove(
     CASTELLO_CO_TRY(arriving, makePlan(target, Plan::Purpose::Deploy, stop));
     if (leaving.cluster->ownership.ours.isEmpty() && arriving.cluster->ownership.ours.isEmpty()) {
         co_return failure(ErrorCode::NotFound,
-            Text::tr("%1 has no machines, so there is nothing to move; a deploy makes %2")
+            Text::tr("the cluster %1 has no machines, so there is nothing to move to another "
+                     "provider; run a deploy to create %2")
                 .arg(source->castle.name, target->castle.name));
     }
     const ObservedVolumes &volumes = leaving.cluster->world.volumes;
@@ -228,8 +234,9 @@ Async<MoveOutlook> checkMove(
         && (volumes.cluster.isEmpty() || !volumes.living.isEmpty());
     if (mayHaveData && !carriesData(*source, *target) && !isWithoutData) {
         co_return failure(ErrorCode::Conflict,
-            Text::tr("the volumes of %1 cannot move: that takes components.backups with an S3 "
-                     "bucket. Add it and deploy, or move with --without-data and lose them")
+            Text::tr("the volumes of %1 cannot be moved to another provider without "
+                     "components.backups and an S3 bucket. Add that setting and deploy, or move "
+                     "with --without-data and lose the volumes")
                 .arg(source->castle.name));
     }
     const qsizetype left = leaving.cluster->ownership.ours.size();
@@ -280,8 +287,8 @@ Async<bool> MoveWorkflow::run()
         }
         if (outlook.hasArrived || stage >= next.stage) { // no stage runs unconfirmed, or twice
             co_return failure(ErrorCode::Unexpected,
-                Text::tr(
-                    "this is still pending although it ran, so the move stops here; run it again"),
+                Text::tr("the move of the cluster to another provider stopped because a step is "
+                         "still pending although it has run; run the move again"),
                 title(next.planned->plan.steps.first()));
         }
         stage = next.stage;
@@ -307,29 +314,31 @@ QString MoveWorkflow::adviceAfter(const Result<End> &end) const
         return outlook.canGoBack ? wayBack(source, target) : QString();
     }
     if (stage == MoveStage::Departure && end) {
-        return Remedy(Text::tr("To give up the move and start them again, run"),
+        return Remedy(
+            Text::tr("To abandon the move to another provider and restart the applications, run"),
             source.suggest(Suggestion::Deploy))
             .after(Text::tr("The applications of %1 may be down.").arg(source.castle.name));
     }
     return stage && code == ErrorCode::Cancelled
-        ? Text::tr("The move is not finished; run the same command again.")
+        ? Text::tr("The move of the cluster to another provider is not finished; run the same "
+                   "command again.")
         : QString();
 }
 
 QStringList explanationOf(const MoveOutlook &outlook, const QString &source, const QString &target)
 {
     QStringList lines;
-    lines.append((outlook.isSourceEmpty
-            ? Text::tr(
-                  "%1 has no machines. %2 is deployed, and what else is left of %1 is destroyed.")
-            : outlook.carriesData
-            ? Text::tr(
-                  "%1 is backed up and switched off, and its applications are away until %2 has "
-                  "restored the data. The old cluster is destroyed once they are healthy and their "
-                  "ingress is reached there.")
-            : Text::tr("%1 is switched off without a last backup, and destroyed once the "
-                       "applications are healthy at %2, which gets none of its volumes. Only their "
-                       "earlier backups stay."))
+    lines.append(
+        (outlook.isSourceEmpty ? Text::tr("%1 has no machines. %2 will be deployed, and the "
+                                          "remaining resources of %1 will be destroyed.")
+                : outlook.carriesData
+                ? Text::tr(
+                      "%1 will be backed up and powered off. Its applications are unavailable "
+                      "until %2 has restored the data. The old cluster is destroyed once the "
+                      "applications are healthy and their ingress is reachable on the new cluster.")
+                : Text::tr("%1 will be powered off without a final backup, and destroyed once the "
+                           "applications are healthy on %2. No volumes are transferred. Only their "
+                           "earlier backups are kept."))
             .arg(source, target));
     if (!outlook.isSourceEmpty) {
         lines.append(Text::tr("Only the hosts of Ingresses are checked before %1 is destroyed. "
@@ -337,8 +346,9 @@ QStringList explanationOf(const MoveOutlook &outlook, const QString &source, con
                 .arg(source));
     }
     if (!outlook.forgotten.isEmpty()) {
-        lines.append(Text::tr("%1 had other volumes for %2. They are taken off its list and not "
-                              "restored; their backups stay in the bucket.")
+        lines.append(Text::tr(
+            "%1 previously had different volumes for the PVCs %2. Those volumes are removed from "
+            "its volume list and not restored; their backups stay in the bucket.")
                 .arg(target, outlook.forgotten.join(", "_L1)));
     }
     return lines;

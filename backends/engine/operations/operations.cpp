@@ -53,9 +53,9 @@ Result<Prepared> prepareForWorkload(
     const bool isScale = operation.kind == Kind::Scale;
     if (workload.object.isEmpty() || (isScale && workload.type == u"DaemonSet")) {
         return failure(ErrorCode::InvalidInput,
-            (isScale
-                    ? Text::tr("%1 is no Deployment or StatefulSet, and has no replicas to set")
-                    : Text::tr("%1 is no Deployment, StatefulSet or DaemonSet, and has no rollout"))
+            (isScale ? Text::tr("%1 is not a Deployment or StatefulSet, so it cannot be scaled")
+                     : Text::tr("%1 is not a Deployment, StatefulSet or DaemonSet, so it cannot be "
+                                "restarted with a rollout"))
                 .arg(workload.fullName()));
     }
     Prepared prepared {.items = seen.itemsIn(workload.space)};
@@ -67,9 +67,10 @@ Result<Prepared> prepareForWorkload(
         told = {Text::tr("Restart %1").arg(name),
             {Text::tr("Begin a rollout of %1").arg(name)},
             {workload.wantedReplicas() > 1
-                    ? Text::tr(
-                          "Its pods are replaced as its strategy says, usually a few at a time.")
-                    : Text::tr("It has one replica, and may not answer while that is replaced.")}};
+                    ? Text::tr("The workload's pods are replaced according to its update strategy, "
+                               "usually a few at a time.")
+                    : Text::tr("The workload has one replica, so it may be unavailable while that "
+                               "pod is replaced.")}};
         prepared.patch = nested({u"spec"_s,
                                     u"template"_s,
                                     u"metadata"_s,
@@ -79,29 +80,31 @@ Result<Prepared> prepareForWorkload(
         return prepared;
     }
     told = {Text::tr("Scale %1").arg(name),
-        {Text::tr("Set its replicas from %1 to %2")
+        {Text::tr("Change the workload's replicas from %1 to %2")
                 .arg(workload.wantedReplicas())
                 .arg(operation.replicas)},
         {}};
     prepared.patch = nested({u"spec"_s, u"replicas"_s}, operation.replicas);
     if (operation.replicas == 0) {
-        told.consequences << Text::tr("It stops answering.");
+        told.consequences << Text::tr("The workload becomes unavailable.");
     }
     const QJsonValue labels = workload.object[u"metadata"][u"labels"];
     if (operation.replicas < workload.wantedReplicas()
         && workload.object[u"spec"][u"persistentVolumeClaimRetentionPolicy"][u"whenScaled"]
             == "Delete"_L1) {
         told.consequences << Text::tr(
-            "The claims of the replicas that go are deleted, with their data.");
+            "The PVCs of the removed replicas are deleted, with their data.");
     }
     if (labels[u"helm.toolkit.fluxcd.io/name"].isString()) {
-        told.consequences << Text::tr("It stays so until its Helm release is upgraded; for good, "
-                                      "change the release's values.");
+        told.consequences << Text::tr("The change lasts until the Helm release is upgraded. To "
+                                      "make it permanent, change the release's values.");
     } else if (workload.space == u"flux-system") {
-        told.consequences << Text::tr("It is part of Flux, which may not be able to set it back.");
+        told.consequences << Text::tr(
+            "This workload is part of Flux, so Flux may not be able to revert the change.");
     } else if (labels[u"kustomize.toolkit.fluxcd.io/name"].isString()) {
-        told.consequences << Text::tr("Flux sets it back to what Git says: suspend it for a while, "
-                                      "or change the castle or Git for good.");
+        told.consequences << Text::tr(
+            "Flux will revert this to the value in Git. For a temporary change, suspend Flux. For "
+            "a permanent change, edit the castle file or the repository.");
     }
     return prepared;
 }
@@ -113,13 +116,14 @@ Result<Prepared> prepareCordon(const ObservedCastle &seen, const Operation &oper
     if (seen.kubernetesNode(name).isEmpty()) {
         return failureWithRemedy(ErrorCode::NotFound,
             Text::tr("%1 is not a Kubernetes node").arg(name),
-            {Text::tr("To see why, run"), SuggestedCommand {Suggestion::Health, seen.scope}});
+            {Text::tr("To see the cause of this error, run"),
+                SuggestedCommand {Suggestion::Health, seen.scope}});
     }
     Prepared prepared {.items = seen.machines[name].items,
         .target = "/api/v1/nodes/" + percentEncode(name),
         .patch = cordonPatch(false)};
     const QString cordon = Text::tr("Cordon %1").arg(name);
-    const QString stays = Text::tr("No pod is scheduled there until you uncordon it.");
+    const QString stays = Text::tr("No new pods are scheduled on the node until you uncordon it.");
     if (operation.kind == Kind::Uncordon) {
         prepared.told
             = {Text::tr("Uncordon %1").arg(name), {Text::tr("Uncordon %1").arg(name)}, {}};
@@ -130,7 +134,7 @@ Result<Prepared> prepareCordon(const ObservedCastle &seen, const Operation &oper
     if (operation.kind == Kind::Drain) {
         prepared.told = {Text::tr("Drain %1").arg(name),
             {cordon,
-                Text::tr("Evict its pods, as their disruption budgets allow; those without a "
+                Text::tr("Evict the node's pods, as their disruption budgets allow; pods without a "
                          "controller stay")},
             consequencesForWorkloads(seen, {name}) << stays};
     }
@@ -161,10 +165,12 @@ Async<Prepared> prepareRestart(LookoutPointer lookout, QString name, std::stop_t
     }
     if (!seen.isDown(name)) {
         prepared.told.consequences
-            << Text::tr("While it is down: %1").arg(consequenceOfLosing(seen, {name}));
+            << Text::tr("Effect on the cluster while the machine is down: %1")
+                   .arg(consequenceOfLosing(seen, {name}));
     }
     if (isReady(name) && plan->steps.first().kind != StepKind::CordonAndDrain) {
-        prepared.told.consequences << Text::tr("It is not drained: its pods have nowhere to go.");
+        prepared.told.consequences
+            << Text::tr("The node is not drained, because no other node can take its pods.");
     }
     co_return prepared;
 }
@@ -176,8 +182,8 @@ Async<Prepared> prepareOutOfService(LookoutPointer lookout, QString name, std::s
     const OperationPlan told {Text::tr("Mark %1 out of service").arg(name),
         {Text::tr("Cordon %1, and taint it node.kubernetes.io/out-of-service").arg(name)},
         {proof.words,
-            Text::tr("Its pods end at once and start elsewhere, with their volumes. When it is "
-                     "back, deploy or uncordon it.")},
+            Text::tr("The node's pods are terminated immediately and start on other nodes, with "
+                     "their volumes. When the machine is back, run a deploy or uncordon it.")},
         proof.unprovenHost};
     co_return Prepared {.told = told,
         .items = lookout->seen.machines[name].items,
@@ -190,11 +196,12 @@ Async<Prepared> prepareRestore(LookoutPointer lookout, Operation operation, std:
     const QString &claim = operation.target;
     CASTELLO_CO_TRY(order, proposeTakeBack(lookout->site, claim, operation.when, stop));
     const QString time = QLocale().toString(order.backup.time.toLocalTime(), QLocale::ShortFormat);
-    OperationPlan told {Text::tr("Take %1 back to %2", "claim, time").arg(claim, time),
-        {Text::tr("Restore %1 into a new volume, while its pods run on").arg(order.backup.name),
-            Text::tr("Make the claim anew for that volume, and restart its pods")},
-        {Text::tr("The application no longer sees what was written since. That stays in the volume "
-                  "%1, until you delete it or destroy the castle.")
+    OperationPlan told {Text::tr("Restore %1 to the backup of %2", "claim, time").arg(claim, time),
+        {Text::tr("Restore %1 into a new volume while the pods keep running")
+                .arg(order.backup.name),
+            Text::tr("Recreate the PVC for the new volume, and restart its pods")},
+        {Text::tr("The application will no longer see data written after the backup. That data "
+                  "stays in the volume %1 until you delete the volume or destroy the cluster.")
                 .arg(order.volume.volume)}};
     if (order.isForeign) {
         told.consequences << Text::tr(
@@ -218,14 +225,14 @@ Async<Prepared> prepareOperation(SitePointer site, Operation operation, std::sto
         prepared = failure(ErrorCode::NotFound, HealthReport().summary());
     } else if (isMachine && operation.kind == Kind::Scale) {
         prepared = failure(ErrorCode::InvalidInput,
-            Text::tr(
-                "%1 is a machine; for more or fewer of them, set the count of its group and deploy")
+            Text::tr("%1 is a machine, not a workload; to add or remove machines, set the count of "
+                     "its group and deploy")
                 .arg(operation.target));
     } else if (const HostRef host = seen.machines[operation.target].host;
         isMachine && operation.kind == Kind::Restart && seen.isOffline(host)) {
         prepared = failure(ErrorCode::Unreachable,
             Text::tr("Its host %1 is offline.").arg(host.host) + u' '
-                + Text::tr("Bring the host back."));
+                + Text::tr("Bring the host back online."));
     } else if (isMachine && operation.kind == Kind::Restart) {
         prepared = co_await prepareRestart(lookout, operation.target, stop);
     } else if (seen.kubernetesTrouble) {
@@ -238,7 +245,7 @@ Async<Prepared> prepareOperation(SitePointer site, Operation operation, std::sto
         });
     } else if (!isMachine) {
         prepared = failure(ErrorCode::NotFound,
-            Text::tr("%1 is no machine of this castle; it has: %2")
+            Text::tr("%1 is not a machine of this castle; its machines are: %2")
                 .arg(operation.target, someOf(seen.machines.keys())));
     } else if (operation.kind == Kind::OutOfService) {
         prepared = co_await prepareOutOfService(lookout, operation.target, stop);
@@ -272,8 +279,8 @@ Async<void> runRestart(PlannedWorld restart, Say say, std::stop_token stop)
     }
     if (!outcome.isComplete()) {
         co_return failure(ErrorCode::Cancelled,
-            Text::tr(
-                "The restart was stopped; restart the machine again, or deploy, to finish it."));
+            Text::tr("The restart of the machine was stopped; restart it again, or deploy, to "
+                     "finish it."));
     }
     co_return {};
 }
@@ -342,8 +349,8 @@ Result<void> OperationWorkflow::requireAllowed() const
 {
     if (!told.unprovenHost.isEmpty() && !m_operation.isHostOff) {
         return failure(ErrorCode::Conflict,
-            Text::tr("nothing proves that %1 is off, and nothing was done. If you have seen that "
-                     "it has no power, say so with --host-is-off")
+            Text::tr("Castello cannot confirm that %1 is off, so nothing was done. If you have "
+                     "verified that it is powered off, add --host-is-off")
                 .arg(told.unprovenHost));
     }
     return {};

@@ -151,16 +151,16 @@ Result<void> requireNeed(const Cluster &cluster, const Survey &survey, bool isDe
 {
     if (survey.hasMajority) {
         return failureWithRemedy(ErrorCode::Conflict,
-            Text::tr("etcd has its majority, so nothing is to be recovered and nothing was done"),
-            {Text::tr("To remove dead members and create the missing machines, deploy"),
+            Text::tr("etcd has quorum and needs no recovery; nothing was done"),
+            {Text::tr("To remove dead etcd members and create the missing machines, run a deploy"),
                 cluster.suggest(Suggestion::Deploy)});
     }
     const qsizetype total = cluster.controlPlanes().size();
     if (2 * survey.silent.size() > total) {
         return failure(ErrorCode::Conflict,
             Text::tr("the state of etcd on %1 is not known, so etcd may still have quorum; nothing "
-                     "was done. Check that this computer reaches port 50000 there. If a machine is "
-                     "lost for good, destroy its VM and run this again")
+                     "was done. Check that this computer can reach port 50000 on those machines. "
+                     "If a machine is permanently lost, destroy its VM and run this again")
                 .arg(namesOf(survey.silent)));
     }
     const qsizetype alive = survey.withData.size() + survey.off.size() + survey.silent.size();
@@ -169,16 +169,16 @@ Result<void> requireNeed(const Cluster &cluster, const Survey &survey, bool isDe
     }
     if (!survey.off.isEmpty()) {
         return failureWithRemedy(ErrorCode::Conflict,
-            Text::tr("%1 may still have the data of etcd and is only switched off")
+            Text::tr("%1 is only powered off and may still have etcd data")
                 .arg(namesOf(survey.off)),
             {Text::tr("If it can never start again, destroy its VM and recover again. Otherwise "
-                      "start it, so that etcd finds its majority"),
+                      "start it, so that etcd regains quorum"),
                 cluster.suggest(Suggestion::Deploy)});
     }
     return failure(ErrorCode::Conflict,
-        Text::tr("%1 may still have the data of etcd, and are a majority: give them some minutes "
-                 "to find each other. If they never will, name the snapshot with --from that shall "
-                 "take their place; nothing was done")
+        Text::tr("%1 may still have etcd data and are enough for quorum. Wait a few minutes for "
+                 "them to reconnect. If they cannot, use --from to specify a snapshot that "
+                 "replaces their data. Nothing was done")
             .arg(namesOf(survey.withData + survey.silent)));
 }
 
@@ -222,8 +222,8 @@ Result<void> chooseSource(const Cluster &cluster,
                 .arg(QDir::toNativeSeparators(backups.first().path)));
     } else {
         return failure(ErrorCode::NotFound,
-            Text::tr("no control plane has data of etcd, and no snapshot lies in %1; name one with "
-                     "--from")
+            Text::tr("no control plane has etcd data, and there is no snapshot in %1; specify one "
+                     "with --from")
                 .arg(QDir::toNativeSeparators(etcdBackupFolder(*cluster.site))));
     }
     const auto known = std::ranges::find(backups, plan.snapshot, &EtcdBackup::path);
@@ -237,7 +237,7 @@ Result<void> chooseSource(const Cluster &cluster,
 Async<void> awaitEmpty(
     ClusterPointer cluster, Machine machine, QString bootBefore, Say say, std::stop_token stop)
 {
-    say(Text::tr("%1 to come back without its data of etcd").arg(machine.name));
+    say(Text::tr("waiting for %1 to restart without its etcd data").arg(machine.name));
     const auto end = cluster->clock->now() + kLongestStart;
     const MachineApiPointer talos = cluster->runningTalos(machine);
     for (int attempt = 0; cluster->clock->now() < end; ++attempt) {
@@ -251,8 +251,8 @@ Async<void> awaitEmpty(
         CASTELLO_CO_CHECK(cluster->clock->sleepFor(steps::kPoll.after(attempt), stop));
     }
     co_return failure(ErrorCode::Timeout,
-        Text::tr("%1 did not come back after its data of etcd was wiped; look at its console, then "
-                 "run this again")
+        Text::tr("%1 did not come back after its etcd data was wiped; check its console, then run "
+                 "this again")
             .arg(machine.name));
 }
 
@@ -280,7 +280,7 @@ Async<void> wipe(ClusterPointer cluster, QList<Machine> machines, Say say, std::
 Async<void> restore(
     ClusterPointer cluster, Machine machine, EtcdFile file, Say say, std::stop_token stop)
 {
-    say(Text::tr("%1 to receive the snapshot").arg(machine.name));
+    say(Text::tr("uploading the snapshot to %1").arg(machine.name));
     const auto end = cluster->clock->now() + kLongestStart;
     const MachineApiPointer talos = cluster->runningTalos(machine);
     Error last;
@@ -307,7 +307,7 @@ Async<void> restore(
 
 Async<void> awaitEtcd(ClusterPointer cluster, Machine machine, Say say, std::stop_token stop)
 {
-    say(Text::tr("etcd to come up on %1").arg(machine.name));
+    say(Text::tr("waiting for etcd to start on %1").arg(machine.name));
     const auto end = cluster->clock->now() + kLongestStart;
     const MachineApiPointer talos = cluster->runningTalos(machine);
     for (int attempt = 0; cluster->clock->now() < end; ++attempt) {
@@ -318,8 +318,8 @@ Async<void> awaitEtcd(ClusterPointer cluster, Machine machine, Say say, std::sto
         CASTELLO_CO_CHECK(cluster->clock->sleepFor(steps::kPoll.after(attempt), stop));
     }
     co_return failure(ErrorCode::Timeout,
-        Text::tr("etcd did not come up on %1 with that snapshot. “talosctl logs etcd” says why; "
-                 "run this again, perhaps with another one after --from")
+        Text::tr("etcd did not start on %1 with that snapshot. “talosctl logs etcd” shows why. Run "
+                 "this again, if necessary with another snapshot in --from")
             .arg(machine.name));
 }
 
@@ -330,7 +330,7 @@ Async<void> carryOutRecovery(
     if (plan.survivor) {
         const auto tell = [say](const QString &machine, qint64 bytes) {
             if (bytes == 0) {
-                say(Text::tr("the data of etcd to come from %1").arg(machine));
+                say(Text::tr("downloading the etcd data from %1").arg(machine));
             }
         };
         CASTELLO_CO_TRY(kept, saveEtcdData(cluster, *plan.survivor, cluster->now(), tell, stop));
@@ -341,7 +341,7 @@ Async<void> carryOutRecovery(
         CASTELLO_CO_TRY(newest, newestOf(cluster, plan.wiped, stop));
         CASTELLO_CO_TRY(kept,
             saveEtcdData(cluster, newest, cluster->now(), [](const QString &, qint64) { }, stop));
-        say(Text::tr("what %1 has is kept in %2").arg(newest.name, kept.backup.path));
+        say(Text::tr("the etcd data of %1 is saved in %2").arg(newest.name, kept.backup.path));
     }
     CASTELLO_CO_TRY(file, EtcdFile::open(cluster->site, state.snapshot, stop));
     // A person was asked and data were copied meanwhile: a majority may be back.
@@ -382,8 +382,8 @@ Async<EtcdRecovery> proposeRecovery(SitePointer site, QString from, std::stop_to
     CASTELLO_CO_TRY(cluster, observe(site, {}, stop));
     if (!cluster->hasAccess()) {
         co_return failure(ErrorCode::NotFound,
-            Text::tr("the castle's secrets %1 are not here; restore the file from Git: without it "
-                     "nobody can talk to its machines")
+            Text::tr("the secrets file %1 is missing; restore it from Git, because the machines "
+                     "cannot be accessed without it")
                 .arg(bundlePath(*cluster->site)));
     }
     const auto begun = readRecoveryState(*cluster->site);
@@ -400,9 +400,9 @@ Async<EtcdRecovery> proposeRecovery(SitePointer site, QString from, std::stop_to
     const QList<Machine> away = survey.silent + survey.off;
     if (begun && std::ranges::any_of(away, isBegun)) {
         co_return failure(ErrorCode::Conflict,
-            Text::tr("%1 was given the snapshot by an earlier run and does not answer. Wait until "
-                     "it does, or start it; if it never will, destroy its VM. Then run "
-                     "this again")
+            Text::tr("%1 received the snapshot in an earlier run and does not respond. Wait until "
+                     "it responds, or start it. If it is permanently lost, destroy its VM. Then "
+                     "run this again")
                 .arg(std::ranges::find_if(away, isBegun)->name));
     }
     const bool isDecided = begun || (!from.isEmpty() && survey.off.isEmpty());
@@ -417,8 +417,8 @@ Async<EtcdRecovery> proposeRecovery(SitePointer site, QString from, std::stop_to
     }
     if (plan.wiped.isEmpty() && plan.empty.isEmpty()) {
         co_return failureWithRemedy(ErrorCode::NotFound,
-            Text::tr("no control plane is there that etcd could be recovered on"),
-            {Text::tr("Create the machines with a deploy, then recover again"),
+            Text::tr("there is no control plane on which etcd could be recovered"),
+            {Text::tr("Create the machines with a deploy, then run the etcd recovery again"),
                 cluster->suggest(Suggestion::Deploy)});
     }
     if (const auto chosen = chooseSource(*cluster, from, begun, plan); !chosen) {

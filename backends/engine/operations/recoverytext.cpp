@@ -44,23 +44,25 @@ QStringList explanationOf(const EtcdRecovery &recovery)
     const Site &site = *recovery.cluster->site;
     QStringList lines;
     if (recovery.survivor) {
-        lines.append(Text::tr("etcd has lost its majority for good. It is recovered from the data "
-                              "of %1, the newest there is; they are kept beside the castle first.")
+        lines.append(Text::tr(
+            "etcd has permanently lost quorum. It will be recovered from the data on %1, which is "
+            "the newest available. A copy of that data is first saved next to the castle file.")
                 .arg(recovery.survivor->name));
     } else {
-        lines.append(Text::tr("etcd has lost its majority for good. It is recovered from %1.")
+        lines.append(Text::tr("etcd has permanently lost quorum. It will be recovered from %1.")
                 .arg(QDir::toNativeSeparators(recovery.snapshot)));
     }
     if (recovery.takenAt) {
-        lines.append(Text::tr(
-            "Lost is everything that was done in the cluster since %1, %2 ago.", "time, age")
+        lines.append(
+            Text::tr("All changes made in the cluster since %1 (%2 ago) will be lost.", "time, age")
                 .arg(timeText(*recovery.takenAt), ageText(site, *recovery.takenAt)));
     } else if (!recovery.survivor) {
-        lines.append(Text::tr("Lost is everything that was done in the cluster since that file was "
-                              "made."));
+        lines.append(Text::tr(
+            "All changes made in the cluster since that snapshot was taken will be lost."));
     }
     for (const Machine &machine : recovery.wiped) {
-        lines.append(Text::tr("%1 is wiped but for its config and its data disks, and starts anew.")
+        lines.append(
+            Text::tr("%1 will be wiped, except for its config and its data disks, and restarted.")
                 .arg(machine.name));
         if (mayHoldVolumes(site, machine)) {
             lines.append(Text::tr("%1 runs pods: Longhorn replicas on its system disk are lost. A "
@@ -69,18 +71,18 @@ QStringList explanationOf(const EtcdRecovery &recovery)
         }
     }
     if (!recovery.lost.isEmpty()) {
-        lines.append(
-            Text::tr("If %1 can come back, stop here and start them: then nothing is lost.")
+        lines.append(Text::tr("If you can bring %1 back, stop here and start those machines "
+                              "instead. Then nothing is lost.")
                 .arg(recovery.lost.join(", "_L1)));
     }
     for (const QString &name : recovery.lost) {
-        lines.append(Text::tr(
-            "%1 does not answer and may have old data of etcd: it must not come "
-            "back with them. Start its host without its network, and destroy its VM there.")
+        lines.append(Text::tr("%1 does not respond and may have old etcd data. It must not rejoin "
+                              "the cluster with that data. Start its host disconnected from the "
+                              "network, and destroy the VM on that host.")
                 .arg(name));
     }
-    lines.append(Text::tr(
-        "Volumes on other disks keep their data; Longhorn forgets replicas that are newer."));
+    lines.append(Text::tr("Volumes on other disks keep their data. Longhorn loses track of "
+                          "replicas that are newer than the recovered etcd data."));
     return lines;
 }
 

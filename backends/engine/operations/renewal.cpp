@@ -77,10 +77,10 @@ Async<QString> renewCertificates(SitePointer site, QString name, std::stop_token
                 .arg(name,
                     known.isEmpty() ? Text::tr("none", "certificates") : known.join(", "_L1)));
     }
-    co_return ordered.isEmpty()
-        ? Text::tr("No certificate has a failed attempt to retry.")
-        : Text::tr("cert-manager is ordering %1. The cluster's health shows the result.")
-              .arg(ordered.join(", "_L1));
+    co_return ordered.isEmpty() ? Text::tr("No certificate has a failed attempt to retry.")
+                                : Text::tr("cert-manager is ordering these certificates: %1. The "
+                                           "cluster's health shows the result.")
+                                      .arg(ordered.join(", "_L1));
 }
 
 } // namespace castello

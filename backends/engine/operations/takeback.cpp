@@ -21,7 +21,7 @@ Async<VolumeAccess> accessOf(SitePointer site, std::stop_token stop)
     CASTELLO_CO_TRY(hasSecrets, loadAccess(site, stop));
     if (!hasSecrets) {
         co_return failure(ErrorCode::NotFound,
-            Text::tr("%1 has no cluster yet: the first deploy makes it").arg(site->castle.name));
+            Text::tr("%1 has no cluster yet: the first deploy creates it").arg(site->castle.name));
     }
     CASTELLO_CO_TRY(cluster, locate(site, stop));
     CASTELLO_CO_TRY(access, VolumeAccess::open(cluster, {}, stop));
@@ -29,7 +29,7 @@ Async<VolumeAccess> accessOf(SitePointer site, std::stop_token stop)
         = co_await cluster->kubernetes()->readyz(stop); // a person does not wait for it
     if (!answer && !stop.stop_requested() && isListClosed(*site)) {
         co_return failureWithRemedy(ErrorCode::NotFound,
-            Text::tr("%1 is destroyed").arg(site->castle.name),
+            Text::tr("the cluster %1 is destroyed").arg(site->castle.name),
             {Text::tr("To see the backups that the next deploy restores, run"),
                 site->suggest(Suggestion::Plan)});
     }
@@ -87,14 +87,14 @@ Async<TakeBack> proposeTakeBack(SitePointer site, QString claim, QString when, s
         claims, std::back_inserter(names), [](const ClaimBackups &it) { return it.volume.claim; });
     if (!names.contains(claim)) {
         co_return failure(ErrorCode::NotFound,
-            names.isEmpty() ? Text::tr("no claim has a volume; deploy the application first")
-                            : Text::tr("%1 is no claim with a volume; there are: %2")
+            names.isEmpty() ? Text::tr("no PVC has a volume; deploy the application first")
+                            : Text::tr("%1 is not a PVC with a volume; use one of these: %2")
                                   .arg(claim, someOf(names)));
     }
     const auto [volume, backups, foreign] = claims.at(names.indexOf(claim));
     if (volume.isRestoring && !volume.isFaulted) {
         co_return failure(ErrorCode::Conflict,
-            Text::tr("a restore of %1 is not finished; a deploy goes on with it").arg(claim));
+            Text::tr("a restore of %1 is not finished; run a deploy to continue it").arg(claim));
     }
     const QDate day = QDate::fromString(when, Qt::ISODate);
     const auto chosen = std::ranges::find_if(backups, [&](const VolumeBackup &it) {
@@ -114,8 +114,8 @@ Async<TakeBack> proposeTakeBack(SitePointer site, QString claim, QString when, s
                 .isString();
     if (namesItsVolume) {
         co_return failure(ErrorCode::InvalidInput,
-            Text::tr("%1 names its volume itself; restore the backup on Longhorn's page, and write "
-                     "the new volumeName")
+            Text::tr("the PVC %1 sets its own volumeName; restore the backup in the Longhorn UI, "
+                     "and set volumeName to the new volume")
                 .arg(claim));
     }
     co_return TakeBack {volume, *chosen, foreign.contains(chosen->name)};
@@ -123,10 +123,7 @@ Async<TakeBack> proposeTakeBack(SitePointer site, QString claim, QString when, s
 
 Async<void> takeBack(ClusterPointer cluster, TakeBack order, steps::Say say, std::stop_token stop)
 {
-    const steps::Say sayWait = [say](const QString &condition) {
-        say(Text::tr("Waiting for %1", "what a step waits for").arg(condition));
-    };
-    CASTELLO_CO_TRY(access, VolumeAccess::open(cluster, sayWait, stop));
+    CASTELLO_CO_TRY(access, VolumeAccess::open(cluster, say, stop));
     CASTELLO_CO_CHECK(syncBackupTarget(access));
     // By the list a deploy ends what is stopped here.
     CASTELLO_CO_TRY(seen, lookAtVolumes(access));

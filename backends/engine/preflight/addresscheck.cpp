@@ -75,7 +75,7 @@ QList<PlannedAddress> plannedAddresses(const Cluster &cluster, const Plan &plan)
         return planned; // its network is not the one that this computer is on
     }
     if (const auto vip = cluster.castle.cluster.endpoint.vip) {
-        planned.append({*vip, u"cluster.endpoint.vip"_s, Text::tr("the control planes together")});
+        planned.append({*vip, u"cluster.endpoint.vip"_s, Text::tr("the control plane VIP")});
     }
     if (const auto metallb = cluster.castle.components.metallb) {
         const quint64 count = std::min(metallb->pool.size(), kLoadBalancersAtMost);
@@ -95,14 +95,15 @@ Diagnostic occupied(const PlannedAddress &planned, quint16 port, TcpPresence pre
         u"preflight-address"_s,
         planned.subject,
         {},
-        isSure ? Text::tr("something answers at %1, port %2, the address meant for %3")
-                     .arg(planned.address.toString())
-                     .arg(port)
-                     .arg(planned.purpose)
-               : Text::tr("something refuses connections at %1, the address meant for %2")
-                     .arg(planned.address.toString(), planned.purpose),
-        isSure ? Text::tr("take it away from there, or choose other addresses")
-               : Text::tr("if that is not a firewall, take the address away from there, or choose "
+        isSure
+            ? Text::tr("another device responds at %1, port %2, but this address is planned for %3")
+                  .arg(planned.address.toString())
+                  .arg(port)
+                  .arg(planned.purpose)
+            : Text::tr("a device refuses connections at %1, but this address is planned for %2")
+                  .arg(planned.address.toString(), planned.purpose),
+        isSure ? Text::tr("free the address, or choose other addresses")
+               : Text::tr("unless a firewall is responding for that address, free it or choose "
                           "other addresses"),
         {}};
 }

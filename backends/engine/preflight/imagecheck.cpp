@@ -34,19 +34,20 @@ Async<QList<Diagnostic>> checkImage(SitePointer site, Plan plan, std::stop_token
         co_return std::unexpected(versions.error());
     }
     if (!versions) {
-        findings.append(
-            imageFinding(Text::tr("the Image Factory could not be asked for Talos %1: %2")
-                             .arg(version, versions.error().message),
-                Remedy(Text::tr("this computer must reach it; or name your own as "
-                                "sources.imageFactory, or upload the image from a file"),
-                    site->suggest(Suggestion::AddImage))
-                    .toString()));
+        findings.append(imageFinding(
+            Text::tr("the Image Factory could not be queried for Talos %1: %2")
+                .arg(version, versions.error().message),
+            Remedy(Text::tr("make sure that this computer can reach the Image Factory, set "
+                            "sources.imageFactory to your own, or upload the image from a file"),
+                site->suggest(Suggestion::AddImage))
+                .toString()));
     } else if (!versions->contains(version)) {
         const bool hasOthers = !versions->isEmpty();
-        findings.append(
-            imageFinding(Text::tr("the Image Factory does not build Talos %1").arg(version),
-                hasOthers ? Text::tr("choose a version that it has, up to %1").arg(versions->last())
-                          : Text::tr("try again later")));
+        findings.append(imageFinding(
+            Text::tr("the Image Factory does not build Talos %1").arg(version),
+            hasOthers
+                ? Text::tr("choose an available version; the newest is %1").arg(versions->last())
+                : Text::tr("try again later")));
     }
     co_return findings;
 }
@@ -79,12 +80,12 @@ Async<QList<Diagnostic>> checkExtensionNames(SitePointer site, Plan plan, std::s
         for (const auto &[name, path] : wanted.asKeyValueRange()) {
             if (offered && !offered->contains(name)) {
                 const QString meant = nearestKey(officialExtensionName(name), offered->keys());
-                findings.append(
-                    imageFinding(Text::tr("the Image Factory has no extension %1 for Talos %2")
-                                     .arg(name, version),
-                        meant.isEmpty()
-                            ? Text::tr("remove it, or choose a version of Talos that has it")
-                            : Text::tr("did you mean %1?").arg(meant)));
+                findings.append(imageFinding(
+                    Text::tr("the Image Factory has no extension %1 for Talos %2")
+                        .arg(name, version),
+                    meant.isEmpty()
+                        ? Text::tr("remove the extension, or choose a version of Talos that has it")
+                        : Text::tr("did you mean %1?").arg(meant)));
                 findings.last().subject = path;
             }
         }

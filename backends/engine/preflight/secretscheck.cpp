@@ -51,9 +51,9 @@ void checkThatNobodySharesThem(const Cluster &cluster, QList<Diagnostic> *findin
         u"preflight-secrets"_s,
         u"secrets.bundle"_s,
         {},
-        Text::tr("%1 in the same folder has its secrets in the same file, %2")
+        Text::tr("the castle file %1 in the same folder stores its secrets in the same file, %2")
             .arg(other, cluster.castle.secrets.bundle),
-        Text::tr("give each castle a folder of its own, or another secrets.bundle"),
+        Text::tr("give each castle a folder of its own, or set secrets.bundle to a different file"),
         {}});
 }
 
@@ -69,12 +69,12 @@ Async<QList<Diagnostic>> checkSecrets(ClusterPointer cluster, Plan plan, std::st
     checkThatNobodySharesThem(*cluster, &findings);
     CASTELLO_CO_TRY(identities, readOperatorIdentities(site->keys));
     if (identities.isEmpty()) {
-        findings.append(finding(
-            Text::tr("there is no age identity in %1 that could open the castle's secrets")
-                .arg(site->keys->description()),
-            Text::tr("connecting to the provider in the window makes one, and so does “castello "
-                     "identity new”; one that you have is kept by “castello secret set %1”")
-                .arg(kOperatorIdentityName)));
+        findings.append(
+            finding(Text::tr("there is no age identity in %1 to decrypt the castle's secrets")
+                        .arg(site->keys->description()),
+                Text::tr("create one with “castello identity new” or by connecting to the provider "
+                         "in the window; to store an existing one, run “castello secret set %1”")
+                    .arg(kOperatorIdentityName)));
         co_return findings;
     }
     const QStringList &operators = site->operators;
@@ -89,11 +89,11 @@ Async<QList<Diagnostic>> checkSecrets(ClusterPointer cluster, Plan plan, std::st
         const QString recipient = identities.first().recipient().toString();
         findings.append(finding(operators.isEmpty()
                 ? Text::tr("the castle names no operator who may read its secrets")
-                : Text::tr("none of the castle's operators is you: its secrets could not be opened "
-                           "here again"),
-            Text::tr("add your recipient to secrets.operators: %1").arg(recipient),
-            DocumentChange {
-                Text::tr("Make me an operator"), {withOperator(site->castle.secrets, recipient)}}));
+                : Text::tr("you are not one of the castle's operators, so you could not decrypt "
+                           "its secrets on this computer"),
+            Text::tr("add your age recipient (public key) to secrets.operators: %1").arg(recipient),
+            DocumentChange {Text::tr("Add my age key to the castle's operators"),
+                {withOperator(site->castle.secrets, recipient)}}));
     }
     co_return findings;
 }

@@ -37,7 +37,7 @@ QList<Diagnostic> findProtectedVms(const Cluster &cluster, const Plan &plan)
                 {},
                 Text::tr("VM %1 (%2) has the option Protection, so it cannot be destroyed")
                     .arg(step.vm, step.subject),
-                Text::tr("if it is meant to go, turn Protection off in the VM's options on %1")
+                Text::tr("to destroy it, turn Protection off in the VM's options on %1")
                     .arg(step.host->toString()),
                 {}});
         }
@@ -63,8 +63,8 @@ Async<QStringList> describeHiddenMachines(ClusterPointer cluster, std::stop_toke
         CASTELLO_CO_TRY(hidden, provider->findHidden(creation, stop));
         if (!hidden.isEmpty()) {
             notes.append(
-                Text::tr("VM %1 exists, but the token cannot see it. It may be %2, with its "
-                         "address and its data. If so, %3")
+                Text::tr("VM %1 exists, but the API token cannot see it. It may be the machine %2, "
+                         "and still have that machine's address and data. If so, %3")
                     .arg(machine.preferredId, machine.name, provider->adviceOnUnseenVm()));
         }
     }

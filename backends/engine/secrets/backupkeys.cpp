@@ -37,7 +37,8 @@ Async<QJsonObject> backupKeys(ClusterPointer cluster)
     CASTELLO_CO_TRY(kept, site->keys->read(backups.credentials));
     if (!kept) {
         co_return failure(ErrorCode::NotFound,
-            Text::tr("backups need KEY-ID:SECRET of their bucket, and %1 has no “%2”; %3")
+            Text::tr("backups need the bucket's credentials (KEY-ID:SECRET), but %1 has no entry "
+                     "“%2”; %3")
                 .arg(site->keys->description(),
                     backups.credentials,
                     site->keys->remedy(backups.credentials)));
@@ -47,7 +48,8 @@ Async<QJsonObject> backupKeys(ClusterPointer cluster)
     const QString secret = keys.section(u':', 1).trimmed();
     if (!backups.credentials.startsWith(kBackupsEntryPrefix) || id.isEmpty() || secret.isEmpty()) {
         co_return failure(ErrorCode::InvalidInput,
-            Text::tr("“%1” holds no keys of a bucket; keep KEY-ID:SECRET there")
+            Text::tr("the key store entry “%1” does not contain bucket credentials; store them as "
+                     "KEY-ID:SECRET")
                 .arg(backups.credentials));
     }
     CASTELLO_CO_CHECK(bindBucketKeys(site, backups));

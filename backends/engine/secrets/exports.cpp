@@ -179,8 +179,8 @@ Async<bool> renewExport(SitePointer site, QString path, QDateTime now, std::stop
     const auto document = readYaml(before);
     if (!document) { // whose message may quote a key
         co_return failure(ErrorCode::InvalidInput,
-            Text::tr("%1 cannot be read, or is no YAML in line %2; correct it, or delete it and "
-                     "export it again")
+            Text::tr("%1 cannot be read, or has invalid YAML on line %2; correct it, or delete it "
+                     "and export it again")
                 .arg(QDir::toNativeSeparators(path))
                 .arg(document.error().position.line));
     }

@@ -47,8 +47,9 @@ Result<QString> hostsOf(const Site &site)
     const QByteArray hosts = site.knownHosts(remote);
     if (hosts.isEmpty()) {
         return failure(ErrorCode::NotFound,
-            Text::tr("this computer does not know the server of %1, and Flux must be told whom to "
-                     "trust; connect to it once with ssh, compare the fingerprint, and try again")
+            Text::tr("this computer does not know the SSH host key for %1, which Flux needs to "
+                     "verify the server; connect to the server once with ssh, verify the "
+                     "fingerprint, and try again")
                 .arg(remote));
     }
     return QString::fromUtf8(hosts);
@@ -184,7 +185,8 @@ Async<FluxKeys> ensureFluxKeys(SitePointer site, QJsonObject planted, std::stop_
                 Text::tr("the age identity of %1, which the cluster needs to read encrypted "
                          "workloads, is not in %2")
                     .arg(wanted, QDir(site->filesFolder).absoluteFilePath(kIdentityFile)),
-                {Text::tr("Take that file from Git, or create a new identity"),
+                {Text::tr("Restore the file with the cluster's age identity from Git, or create a "
+                          "new identity"),
                     site->suggest(Suggestion::NewClusterIdentity)});
         }
         keys.secrets.append(toJson(*identity).toObject());

@@ -50,7 +50,7 @@ Async<QString> describeKeeping(SitePointer site, std::stop_token stop)
         co_return std::unexpected(kept.error());
     }
     if (!kept) {
-        co_return Text::tr("the castle's files cannot be kept in Git: %1")
+        co_return Text::tr("the castle's files cannot be stored in Git: %1")
             .arg(kept.error().toString());
     }
     QStringList names;
@@ -58,11 +58,11 @@ Async<QString> describeKeeping(SitePointer site, std::stop_token stop)
         names.append(change.path);
     }
     if (kept->commits > 0) {
-        names.append(Text::tr("%n commit(s) of yours", nullptr, kept->commits));
+        names.append(Text::tr("%n Git commit(s) of yours", nullptr, kept->commits));
     }
-    co_return names.isEmpty()
-        ? QString()
-        : Text::tr("%1 gets: %2").arg(site->infrastructureName, names.join(", "_L1));
+    co_return names.isEmpty() ? QString()
+                              : Text::tr("changes to be pushed to %1: %2")
+                                    .arg(site->infrastructureName, names.join(", "_L1));
 }
 
 Async<void> keepInfrastructure(SitePointer site, std::stop_token stop)
@@ -72,7 +72,7 @@ Async<void> keepInfrastructure(SitePointer site, std::stop_token stop)
     }
     CASTELLO_CO_CHECK(keepFiles(*site->infrastructure,
         filesToKeep(*site),
-        u"Keep %1\n"_s.arg(site->castle.name),
+        u"Update the infrastructure files of %1\n"_s.arg(site->castle.name),
         site->now(),
         stop));
     co_return {};

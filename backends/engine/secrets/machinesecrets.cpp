@@ -17,7 +17,8 @@ Async<Secret> readRegistryLogin(SitePointer site, QString entry, QString server)
     CASTELLO_CO_TRY(login, findLogin(site->keys, entry, url));
     if (!entry.startsWith(kRegistryEntryPrefix) || login.credentials.reveal().indexOf(':') < 1) {
         co_return failure(ErrorCode::InvalidInput,
-            Text::tr("“%1” is no login of a registry; keep USER:PASSWORD there").arg(entry));
+            Text::tr("the key store entry “%1” is not a registry login; store it as USER:PASSWORD")
+                .arg(entry));
     }
     if (login.isFirstUse) {
         CASTELLO_CO_CHECK(allowServer(site->keys, entry, url));

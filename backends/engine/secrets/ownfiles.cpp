@@ -93,8 +93,8 @@ Result<void> requireOwnBundle(const Site &site)
         Text::tr("the secrets in %1 may belong to another castle, so they are not encrypted for "
                  "the operators of this one. If you did not write this castle, do not trust it")
             .arg(QDir::toNativeSeparators(bundlePath(site))),
-        {Text::tr("If they are this castle's, change the recipients with sops, or run this while "
-                  "the cluster is up"),
+        {Text::tr("If the secrets belong to this castle, change their recipients with sops, or run "
+                  "this command while the cluster is up"),
             site.suggest(Suggestion::Status)});
 }
 

@@ -50,9 +50,9 @@ Async<void> shareSecrets(SitePointer site, std::stop_token stop)
     if (!isOneOfThem) {
         co_return failure(ErrorCode::InvalidInput,
             QCoreApplication::translate("castello::Sharing",
-                "secrets.operators of the castle has none of your age recipients, so that you "
-                "could not read its secrets any more; add yours, or let an operator who stays do "
-                "this"));
+                "secrets.operators lists none of your age recipients, so you could no longer "
+                "decrypt the castle's secrets; add your recipient, or ask one of the remaining "
+                "operators to do this"));
     }
     for (const QString &path : encryptedFiles(*site)) {
         const auto shared

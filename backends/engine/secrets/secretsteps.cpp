@@ -25,12 +25,12 @@ Async<QString> ensureSecrets(ClusterPointer cluster, Step, StepNotes *context, s
     if (cluster->vms.isEmpty()) {
         CASTELLO_CO_CHECK(backupKeys(cluster));
     }
-    context->report(Text::tr("the operator's identity from the key store"));
+    context->report(Text::tr("reading your age identity from the key store"));
     const bool hadAccess = cluster->hasAccess();
     CASTELLO_CO_TRY(wasMade, ensureAccess(cluster->site, stop));
     const QString result = hadAccess || !wasMade
-        ? Text::tr("the secrets are there")
-        : Text::tr("made and encrypted: %1").arg(bundlePath(*cluster->site));
+        ? Text::tr("the cluster's secrets already exist")
+        : Text::tr("secrets created and encrypted: %1").arg(bundlePath(*cluster->site));
     if (!areSecretsShared(*cluster->site)) {
         CASTELLO_CO_CHECK(shareSecrets(cluster->site, stop));
     }
@@ -42,16 +42,18 @@ Async<QString> ensureSecrets(ClusterPointer cluster, Step, StepNotes *context, s
         CASTELLO_CO_CHECK(ensureFluxKeys(cluster->site, {}, stop));
     }
     const QString &remote = cluster->castle.gitops.infrastructure->remote;
-    context->report(Text::tr("%1 to take the castle's files").arg(remote));
+    context->report(Text::tr("pushing the castle's files to %1").arg(remote));
     const auto kept = co_await keepInfrastructure(cluster->site, stop);
     if (kept) {
-        co_return Text::tr("%1; kept at %2").arg(result, remote);
+        co_return Text::tr("%1; the castle's files are stored in the Git repository %2")
+            .arg(result, remote);
     }
     // No machine is made whose secrets one computer has alone; what lives is not held up.
     if (isFirst || kept.error().code == ErrorCode::Cancelled) {
         co_return std::unexpected(kept.error());
     }
-    co_return Text::tr("%1; not kept in Git: %2").arg(result, kept.error().toString());
+    co_return Text::tr("%1; the castle's files are not stored in Git: %2")
+        .arg(result, kept.error().toString());
 }
 
 Async<void> inspectSecrets(Planning *it)
@@ -63,9 +65,9 @@ Async<void> inspectSecrets(Planning *it)
         = [](const ObservedVm &vm) { return vm.claim && vm.claim->hasConfig(); };
     if (!it->site->hasAccess() && std::ranges::any_of(it->cluster->vms, isConfigured)) {
         co_return failure(ErrorCode::NotFound,
-            Text::tr("machines of this castle exist and its secrets %1 are not here; restore the "
-                     "file from Git: without it nobody can talk to them, and new secrets would "
-                     "make a second cluster")
+            Text::tr("machines of this cluster exist, but its secrets file %1 is missing. Restore "
+                     "the file from Git: the machines cannot be accessed without it, and new "
+                     "secrets would create a second cluster")
                 .arg(bundlePath(*it->site)));
     }
     co_return co_await loadMachineSecrets(it->site);

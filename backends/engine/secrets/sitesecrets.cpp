@@ -40,10 +40,9 @@ Result<QList<AgeRecipient>> recipientsOf(const Site &site)
     }
     if (recipients.isEmpty()) {
         return failure(ErrorCode::InvalidInput,
-            Text::tr(
-                "the castle names no operator who may read its secrets. “castello identity new” "
-                "makes an age identity and "
-                "prints its recipient; put that into secrets.operators"));
+            Text::tr("the castle names no operator who may read its secrets. Run “castello "
+                     "identity new” to create an age identity, then add the recipient (public key) "
+                     "that it prints to secrets.operators"));
     }
     return recipients;
 }
@@ -51,8 +50,8 @@ Result<QList<AgeRecipient>> recipientsOf(const Site &site)
 std::unexpected<Error> noIdentity(const Site &site)
 {
     return failure(ErrorCode::NotFound,
-        Text::tr("there is no operator's age identity in %1. “castello identity new” makes one, "
-                 "“castello secret set %2” stores one that you have")
+        Text::tr("there is no operator's age identity in %1. Create one with “castello identity "
+                 "new”, or store an existing one with “castello secret set %2”")
             .arg(site.keys->description(), kOperatorIdentityName));
 }
 

@@ -26,7 +26,7 @@ QString KubernetesVersions::*partOf(StepKind kind)
 
 Note stuckRollout(const Cluster &cluster)
 {
-    return {Text::tr("the upgrade timed out waiting for %1, and changes nothing more"),
+    return {Text::tr("the upgrade timed out %1, and makes no further changes"),
         checkHealthAndDeploy(cluster)};
 }
 
@@ -37,7 +37,7 @@ bool isAtLeast(const QString &version, const QString &wanted)
 
 Async<QString> findOldPart(KubernetesClient kubernetes, Step step, std::stop_token stop)
 {
-    const QString condition = Text::tr("%1 to be ready in version %2");
+    const QString condition = Text::tr("waiting for %1 to be ready in version %2");
     if (step.kind == StepKind::UpgradeKubelet) {
         CASTELLO_CO_TRY(own, kubernetes.kubernetesNode(step.subject, stop));
         const bool isThere = own && own->isReady && isAtLeast(own->kubeletVersion, step.version);
@@ -78,7 +78,7 @@ Async<QString> findRollout(
         if (ref.kind == u"DaemonSet" || ref.kind == u"Deployment") {
             CASTELLO_CO_TRY(object, objects.read(ref, stop));
             if (!object || !isRolledOut(*object)) {
-                co_return Text::tr("the rollout of %1").arg(ref.name);
+                co_return Text::tr("waiting for the rollout of %1").arg(ref.name);
             }
         }
     }
@@ -134,7 +134,7 @@ Async<QString> pullKubernetes(
         images.append(kubernetesImage(part, settings));
     }
     for (const QString &image : std::as_const(images)) {
-        context->report(Text::tr("the machine to pull %1").arg(image));
+        context->report(Text::tr("waiting for the machine to pull %1").arg(image));
         const ImageSpace space = image == images.first() ? ImageSpace::System : ImageSpace::Cri;
         const std::function pull
             = [=] { return cluster->runningTalos(*machine)->pullImage(image, space, stop); };
@@ -142,7 +142,7 @@ Async<QString> pullKubernetes(
             co_return std::unexpected(failedPull(pulled.error(), step.subject, image));
         }
     }
-    co_return Text::tr("has what it needs for %1").arg(step.version);
+    co_return Text::tr("the machine is prepared for the upgrade to %1").arg(step.version);
 }
 
 /// API server, controllers or kubelet, by the kind of the step.
@@ -174,7 +174,7 @@ Async<QString> upgradeKubernetesPart(
     if (step.kind == StepKind::UpgradeApiServer) {
         CASTELLO_CO_CHECK(awaitControlPlane(cluster, step, context, stop));
     }
-    co_return Text::tr("is ready in version %1").arg(part);
+    co_return Text::tr("the Kubernetes component is ready and runs version %1").arg(part);
 }
 
 Async<QString> syncManifests(
@@ -193,7 +193,7 @@ Async<QString> syncManifests(
     if (step.version.isEmpty()) {
         CASTELLO_CO_CHECK(clearMarks(cluster, stop));
     }
-    co_return Text::tr("%n object(s) applied", nullptr, int(manifests.size()));
+    co_return Text::tr("%n Kubernetes object(s) applied", nullptr, int(manifests.size()));
 }
 
 } // namespace

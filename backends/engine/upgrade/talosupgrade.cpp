@@ -84,7 +84,7 @@ Async<void> requireOwnMachine(const TalosUpgrade *it)
     CASTELLO_CO_TRY(uuid, persist<QUuid>(it->cluster, ask, it->stop));
     if (uuid != it->cluster->systemUuidOf(it->machine.id)) {
         co_return failure(ErrorCode::InvalidInput,
-            Text::tr("another machine answers in place of %1; nothing was sent to it")
+            Text::tr("another machine responds at the address of %1; nothing was sent to it")
                 .arg(it->machine.name));
     }
     co_return {};
@@ -115,7 +115,7 @@ Async<QString> pullOnce(const TalosUpgrade *it)
 
 Async<QString> pullFor(const TalosUpgrade *it)
 {
-    it->context->report(Text::tr("the machine to pull %1").arg(it->installer()));
+    it->context->report(Text::tr("waiting for the machine to pull %1").arg(it->installer()));
     const std::function pull = [it] { return pullOnce(it); };
     const auto name = co_await persist<QString>(it->cluster, pull, it->stop);
     co_return name.transform_error(
@@ -146,7 +146,7 @@ Async<void> clearMachine(const TalosUpgrade *it)
 /// Empty once it has another boot id. It is told to reboot whenever it stays up after `from`.
 Async<QString> urgeReboot(const TalosUpgrade *it, std::chrono::system_clock::time_point from)
 {
-    const QString away = Text::tr("the machine to come back from its reboot");
+    const QString away = Text::tr("waiting for the machine to finish rebooting");
     const auto stage = co_await it->talos->stage(it->stop);
     const auto boot = co_await it->talos->bootId(it->stop); // last: the stage is of no later boot
     if (!boot || *boot != it->boot) {
@@ -174,10 +174,11 @@ Async<void> rebootInto(TalosUpgrade *it)
     CASTELLO_CO_CHECK(awaitNoObstacle(it->cluster,
         look,
         kBootPatience + kInstallerGrace,
-        Text::tr("the upgrade has waited in vain for %1, and leaves it alone. Open its console: if "
-                 "it starts again and again, choose the older Talos in its boot menu, and keep "
-                 "that with “talosctl rollback”; if the menu has none, destroy its VM, which a "
-                 "deploy with the old versions makes anew. Then deploy again"),
+        Text::tr("the upgrade timed out %1, and makes no further changes to the machine. Open the "
+                 "machine's console. If it keeps rebooting, choose the older Talos version in the "
+                 "boot menu, and make that permanent with “talosctl rollback”. If the menu has no "
+                 "older version, destroy the VM; a deploy with the old versions recreates it. Then "
+                 "deploy again"),
         it->context,
         it->stop));
     co_return co_await lookAtBoot(it);
@@ -185,15 +186,15 @@ Async<void> rebootInto(TalosUpgrade *it)
 
 Async<void> callInstaller(const TalosUpgrade *it, QString pulled)
 {
-    it->context->report(Text::tr("Talos %1 to be installed").arg(it->step.version));
+    it->context->report(Text::tr("waiting for Talos %1 to be installed").arg(it->step.version));
     if (it->rebootsItself()) {
         co_return co_await it->talos->installAndReboot(pulled, it->stop);
     }
     CASTELLO_CO_TRY(outcome, it->talos->install(pulled, it->stop));
     if (outcome.exitCode != 0) {
         co_return failure(ErrorCode::Unexpected,
-            Text::tr("the installer of Talos %1 failed on %2, which goes on with %3. Fix what it "
-                     "says and deploy again; the machine is rebooted first")
+            Text::tr("the installer of Talos %1 failed on %2, which still runs %3. Fix the "
+                     "reported error and deploy again; the machine is rebooted first")
                 .arg(it->step.version, it->machine.name, it->running),
             outcome.lastWords);
     }
@@ -232,7 +233,8 @@ Async<void> leadToRelease(TalosUpgrade *it)
     if (it->isBehind()
         && catalogue(Product::Talos).path(it->running, it->step.version).size() > 1) {
         co_return failure(ErrorCode::Conflict,
-            Text::tr("%1 runs Talos %2, which the plan did not know; deploy again")
+            Text::tr(
+                "%1 runs Talos %2, which is not the version that the plan expected; deploy again")
                 .arg(it->machine.name, it->running));
     }
     bool isCleared = false;
@@ -276,7 +278,7 @@ Async<QString> pullInstaller(
         co_await cluster->registerSchematicOf(upgrade.machine, stop);
         CASTELLO_CO_CHECK(pullFor(&upgrade));
     }
-    co_return Text::tr("has what it needs for %1").arg(step.version);
+    co_return Text::tr("the machine is prepared for the upgrade to %1").arg(step.version);
 }
 
 Async<QString> upgradeTalos(
@@ -285,7 +287,7 @@ Async<QString> upgradeTalos(
     CASTELLO_CO_TRY(upgrade, beginUpgrade(cluster, step, context, stop));
     const auto led = co_await leadToRelease(&upgrade);
     if (led) {
-        co_return Text::tr("runs Talos %1").arg(upgrade.running);
+        co_return Text::tr("the machine runs Talos %1").arg(upgrade.running);
     }
     // A machine that stays where it is takes its pods back.
     if (!stop.stop_requested() && co_await upgrade.talos->version(stop)) {

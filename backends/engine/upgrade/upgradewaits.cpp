@@ -23,32 +23,32 @@ Async<QString> findUnhealthy(
     for (const Machine &machine : std::as_const(cluster->machines)) {
         const auto own = std::ranges::find(all, machine.name, &KubernetesNode::name);
         if (own == all.end() || !own->isReady) {
-            co_return Text::tr("%1 to be Ready").arg(machine.name);
+            co_return Text::tr("waiting for %1 to be Ready").arg(machine.name);
         }
     }
     for (const Machine &machine : cluster->controlPlanes()) {
         CASTELLO_CO_TRY(
             isHealthy, cluster->runningTalos(machine)->isServiceHealthy(u"etcd"_s, stop));
         if (!isHealthy) {
-            co_return Text::tr("etcd to be healthy on %1").arg(machine.name);
+            co_return Text::tr("waiting for etcd to be healthy on %1").arg(machine.name);
         }
         CASTELLO_CO_TRY(stage, cluster->runningTalos(machine)->stage(stop));
         if (!stage.isReady) {
             co_return withTalosWords(
-                Text::tr("%1 to be Ready").arg(machine.name), stage.unmetConditions);
+                Text::tr("waiting for %1 to be Ready").arg(machine.name), stage.unmetConditions);
         }
     }
     CASTELLO_CO_TRY(volumes, volumesLackingReplicas(kubernetes.objects(), stop));
     co_return volumes.isEmpty()
         ? QString()
-        : Text::tr("Longhorn to rebuild the replicas of %1").arg(volumes.join(u", "));
+        : Text::tr("waiting for Longhorn to rebuild the replicas of %1").arg(volumes.join(u", "));
 }
 
 } // namespace
 
 Remedy checkHealthAndDeploy(const Cluster &cluster)
 {
-    return {Text::tr("Fix the cause and deploy again. To find it, run"),
+    return {Text::tr("Fix the cause of this error and deploy again. To find the cause, run"),
         cluster.suggest(Suggestion::Health)};
 }
 
@@ -62,8 +62,7 @@ Async<void> awaitHealthyCluster(ClusterPointer cluster, StepNotes *context, std:
     co_return co_await awaitNoObstacle(cluster,
         look,
         kRebuildPatience,
-        Note(
-            Text::tr("the upgrade goes on only in a healthy cluster, and timed out waiting for %1"),
+        Note(Text::tr("the upgrade continues only in a healthy cluster, and timed out %1"),
             checkHealthAndDeploy(*cluster)),
         context,
         stop);

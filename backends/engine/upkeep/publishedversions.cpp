@@ -36,10 +36,11 @@ QStringList offerLines(const Site &site, const QStringList &published)
                      .arg(offer.title, offer.offered, offer.key, offer.locked);
     }
     if (lines.isEmpty()) {
-        lines << Text::tr("Nothing newer is known.");
+        lines << Text::tr("No newer versions were found.");
     }
     if (const QString newest = newerThanCatalogue(published); !newest.isEmpty()) {
-        lines << Text::tr("Talos %1 is out, and needs a newer Castello.").arg(newest);
+        lines << Text::tr("Talos %1 is available, but requires a newer version of Castello.")
+                     .arg(newest);
     }
     return lines;
 }

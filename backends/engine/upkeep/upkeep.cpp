@@ -109,7 +109,7 @@ Async<QList<Chore>> keepUp(ClusterPointer cluster, std::stop_token stop)
             refreshed = (co_await commitVolumeList(site, stop)).transform([] { return true; });
         }
         note(kVolumeListFile, refreshed.transform([&site](bool isNew) {
-            return isNew ? Text::tr("%1 lists the volumes that there are now.")
+            return isNew ? Text::tr("%1 was updated with the current volumes.")
                                .arg(ownFile(site->castle, kVolumeListFile))
                          : QString();
         }));

@@ -36,9 +36,11 @@ Async<void> refuseDrainedMachines(VolumeAccess access)
         if (const KubernetesNode machine = toKubernetesNode(object);
             machine.isReady && machine.isUnschedulable) {
             co_return failureWithRemedy(ErrorCode::Conflict,
-                Text::tr("%1 is drained, and Longhorn can neither back up nor restore while it is")
+                Text::tr("%1 is drained, and Longhorn can neither back up nor restore until the "
+                         "node is uncordoned")
                     .arg(name),
-                {Text::tr("Uncordon it"), access.cluster->suggest(Suggestion::Uncordon, {name})});
+                {Text::tr("Uncordon the node"),
+                    access.cluster->suggest(Suggestion::Uncordon, {name})});
         }
     }
     co_return {};
@@ -74,7 +76,7 @@ Async<void> syncBackupTarget(VolumeAccess access)
     CASTELLO_CO_TRY(before, access.read(which));
     if (before.isEmpty()) {
         co_return failure(ErrorCode::NotFound,
-            Text::tr("Longhorn does not run with a backup target; deploy the castle first"));
+            Text::tr("Longhorn is not running with a backup target; deploy the castle first"));
     }
     CASTELLO_CO_CHECK(refuseDrainedMachines(access));
     CASTELLO_CO_CHECK(plantBackupKeys(access));
@@ -91,12 +93,13 @@ Async<void> syncBackupTarget(VolumeAccess access)
         calmAt = words.isEmpty() ? access.now() : calmAt;
         if (access.now() - begun > kLongestSync || access.now() - calmAt > kTargetPatience) {
             co_return failure(ErrorCode::Unreachable,
-                Text::tr("Longhorn cannot use the backup target %1; see that it runs, that it lets "
-                         "the machines in, and that the castle is deployed with it")
+                Text::tr("Longhorn cannot use the backup target %1; check that the target is "
+                         "running, that it allows access from the machines, and that you have "
+                         "deployed the castle with this target")
                     .arg(access.cluster->castle.components.backups.value_or(Backups()).target),
                 words);
         }
-        access.say(Text::tr("Longhorn to read its backup target")
+        access.say(Text::tr("waiting for Longhorn to read its backup target")
             + (words.isEmpty() ? QString() : u": "_s + words));
         if (attempt % 5
             == 0) { // by the cluster's own clock: a time ahead of it would have it read without end

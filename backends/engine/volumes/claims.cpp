@@ -43,8 +43,8 @@ Async<void> reserve(VolumeAccess access, KeptVolume volume, QJsonObject marks)
     CASTELLO_CO_TRY(found, access.read(which));
     if (!found.isEmpty() && found.value(u"spec")[u"csi"][u"volumeHandle"] != volume.volume) {
         co_return failure(ErrorCode::Conflict,
-            Text::tr("the PersistentVolume %1 is another volume than that of %2; give the entry "
-                     "another persistentVolume in %3")
+            Text::tr("the PersistentVolume %1 already refers to a different volume than the one of "
+                     "the PVC %2; set another persistentVolume for that entry in %3")
                 .arg(volume.persistentVolume,
                     volume.claim,
                     ownFile(access.cluster->castle, kVolumeListFile)));
@@ -127,12 +127,12 @@ Async<void> moveClaim(VolumeAccess access, KeptVolume volume, QJsonObject anew)
         } else if (!bound.isEmpty()) {
             CASTELLO_CO_CHECK(unbind(access, volume.claim, claim));
         }
-        access.say(Text::tr("%1 to be bound to the restored volume").arg(volume.claim));
+        access.say(Text::tr("waiting for %1 to be bound to the restored volume").arg(volume.claim));
         CASTELLO_CO_CHECK(access.pause(attempt));
     }
     co_return failure(ErrorCode::Timeout,
-        Text::tr("%1 is not bound to the restored volume: a pod that has it does not end. See to "
-                 "that, and restore again")
+        Text::tr("%1 is not bound to the restored volume, because a pod that uses it does not "
+                 "terminate. Make sure that the pod terminates, and restore again")
             .arg(volume.claim));
 }
 

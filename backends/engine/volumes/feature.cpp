@@ -22,9 +22,10 @@ Async<void> inspectVolumes(Planning *it)
     }
     if (const QString list = livingListElsewhere(*it->site);
         !list.isEmpty() && it->cluster->ownership.ours.isEmpty()) {
-        it->notes.append(Text::tr("the data is stored in another cluster, according to %1, and "
-                                  "this deploy creates a second cluster. Choose the target with "
-                                  "--provider, or transfer the data with the move command")
+        it->notes.append(
+            Text::tr("the data of this castle's volumes is stored in another cluster, according to "
+                     "%1, and this deploy creates a second cluster. Choose the target with "
+                     "--provider, or transfer the data to the other provider with the move command")
                 .arg(list));
     }
     co_return co_await observeReplicas(it->cluster, &world, it->stop);

@@ -67,11 +67,12 @@ Async<QStringList> stopPods(VolumeAccess access, QStringList claims)
         }
         if (access.now() > end) {
             co_return failureWithRemedy(ErrorCode::Timeout,
-                Text::tr("these pods do not end: %1").arg(going.join(u", ")),
-                {Text::tr("If their machine has failed, mark it out of service"),
+                Text::tr("these pods do not terminate: %1").arg(going.join(u", ")),
+                {Text::tr("If the machine that runs those pods has failed, mark it out of service"),
                     access.cluster->suggest(Suggestion::OutOfService)});
         }
-        access.say(Text::tr("%n pod(s) with volumes to end", nullptr, int(going.size())));
+        access.say(Text::tr(
+            "waiting for %n pod(s) with volumes to terminate", nullptr, int(going.size())));
         CASTELLO_CO_CHECK(access.pause(attempt));
     }
 }
@@ -100,15 +101,17 @@ Async<LastBackup> backUpAll(VolumeAccess access, QStringList runningPods)
             volume.backedUpAt = backups.at(which)->time;
         } else if (volume.hasData) {
             failures << volume.name() + u": "_s
-                    + (which < due.size() ? backups.at(which).error().toString()
-                                          : Text::tr("it is new; try again"));
+                    + (which < due.size()
+                            ? backups.at(which).error().toString()
+                            : Text::tr("the volume is new and was not backed up; try again"));
         }
     }
     for (const QJsonObject &pod : std::as_const(pods)) {
         if (const QString name = refOf(pod).space + u'/' + refOf(pod).name;
             !toKubernetesPod(pod).isDaemon && !runningPods.contains(name)) {
-            failures
-                << Text::tr("%1 has started meanwhile, and may have written; try again").arg(name);
+            failures << Text::tr(
+                "the pod %1 started during the backup and may have written data; try again")
+                            .arg(name);
         }
     }
     VolumeList list = seen.nextList();

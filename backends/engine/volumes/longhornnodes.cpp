@@ -94,12 +94,13 @@ Async<QString> resetLonghornNode(
         } else if (known == nullptr || known->areDisksReady
             || !(known->predatesVm || wasReplaced)) {
             co_return wasReplaced ? Text::tr("Longhorn uses the new disk")
-                                  : Text::tr("is up to date");
+                                  : Text::tr("the machine is up to date");
         }
         if (!refusal) {
             co_return std::unexpected(refusal.error());
         }
-        access.say(Text::tr("Longhorn to use the disks of %1").arg(step.subject) + *refusal);
+        access.say(
+            Text::tr("waiting for Longhorn to use the disks of %1").arg(step.subject) + *refusal);
         CASTELLO_CO_CHECK(access.pause(attempt));
     }
 }
@@ -115,7 +116,7 @@ Async<QString> deleteLonghornNode(
         CASTELLO_CO_TRY(seen, lookAtReplicas(access));
         const LonghornNode *known = seen.find(step.subject);
         if (known == nullptr) {
-            co_return Text::tr("Longhorn no longer lists it");
+            co_return Text::tr("Longhorn no longer lists the node");
         }
         const QStringList dispensable = seen.dispensableOn(step.subject);
         Result<QString> refusal;
@@ -126,14 +127,15 @@ Async<QString> deleteLonghornNode(
         } else if (!dispensable.isEmpty()) {
             refusal = co_await refusalOf(deleteReplicas(access, dispensable));
         } else if (seen.countOn(step.subject) > 0 && attempt >= kChecksForDeletedReplicas) {
-            co_return Text::tr("stays listed, because a volume has no other available replica");
+            co_return Text::tr(
+                "Longhorn still lists the node, because a volume has no other available replica");
         } else {
             refusal = co_await refusalOf(access.remove(which));
         }
         if (!refusal) {
             co_return std::unexpected(refusal.error());
         }
-        access.say(Text::tr("Longhorn to remove %1").arg(step.subject) + *refusal);
+        access.say(Text::tr("waiting for Longhorn to remove %1").arg(step.subject) + *refusal);
         CASTELLO_CO_CHECK(access.pause(attempt));
     }
 }

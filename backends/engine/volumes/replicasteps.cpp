@@ -127,7 +127,8 @@ Async<QString> awaitReplicasOutside(
                     access.cluster->suggest(Suggestion::Health)});
         }
         CASTELLO_CO_CHECK(enableOfflineRebuilding(access, lacking));
-        access.say(Text::tr("Longhorn to rebuild the replicas of %1").arg(namesOf(lacking)));
+        access.say(
+            Text::tr("waiting for Longhorn to rebuild the replicas of %1").arg(namesOf(lacking)));
         CASTELLO_CO_CHECK(
             access.cluster->clock->sleepFor(kReplicaPoll.after(attempt), access.stop));
     }
@@ -142,7 +143,7 @@ Async<QString> moveReplicas(
     const KubernetesRef which = longhornRef(u"Node"_s, name);
     CASTELLO_CO_TRY(known, access.read(which));
     if (known.isEmpty()) {
-        co_return Text::tr("has no Longhorn disk");
+        co_return Text::tr("the machine has no Longhorn disk");
     }
     const QJsonObject eviction {
         {u"metadata"_s, QJsonObject {{u"annotations"_s, QJsonObject {{kEvictionMark, u"true"_s}}}}},
@@ -158,7 +159,7 @@ Async<QString> awaitReplicas(
 {
     // A restart deletes nothing, and may be what brings the API back.
     if (!cluster->world.isKubernetesReachable && !(co_await askForReplicas(cluster, stop))) {
-        co_return Text::tr("Longhorn cannot be asked while the Kubernetes API is down");
+        co_return Text::tr("Longhorn cannot be queried while the Kubernetes API is down");
     }
     CASTELLO_CO_TRY(access, VolumeAccess::forStep(cluster, context, stop));
     co_return co_await awaitReplicasOutside(access, step.subject, Departure::ForARestart, context);

@@ -56,15 +56,17 @@ Async<VolumeBackup> awaitBackup(VolumeAccess access, KeptVolume kept, QString be
         }
         if (access.now() > end) {
             co_return failure(ErrorCode::NotFound,
-                (backup ? Text::tr("the target has only backups of it that are older than %1. Is "
-                                   "it the target that the castle had? To take the newest that is "
-                                   "there, delete “time” from its entry in %2")
-                        : Text::tr("the target has no backup of it, %1 or newer. Is it the target "
-                                   "that the castle had? To do without the data, destroy the "
-                                   "castle, take its entry out of %2, and deploy"))
+                (backup ? Text::tr("the backup target has only backups of this volume that are "
+                                   "older than %1. Check that it is the target that the cluster "
+                                   "used before. To restore the newest available backup, delete "
+                                   "“time” from the volume's entry in %2")
+                        : Text::tr("the backup target has neither the backup %1 of this volume nor "
+                                   "a newer one. Check that it is the target that the cluster used "
+                                   "before. To continue without the data, destroy the cluster, "
+                                   "remove the volume's entry from %2, and deploy"))
                     .arg(kept.backup, ownFile(access.cluster->castle, kVolumeListFile)));
         }
-        access.say(Text::tr("Longhorn to find the backup"));
+        access.say(Text::tr("waiting for Longhorn to find the backup"));
         CASTELLO_CO_CHECK(access.pause(attempt));
     }
 }
@@ -136,16 +138,16 @@ Async<void> restoreInto(VolumeAccess access, KeptVolume volume, VolumeBackup bac
         const QJsonValue status = object.value(u"status");
         if (object.isEmpty() || hasFailed(object)) {
             co_return failure(ErrorCode::Unexpected,
-                Text::tr("the restore failed; the backup is unharmed. See that the target runs and "
-                         "that the machines have room, and try again"),
+                Text::tr("the restore failed; the backup is intact. Check that the backup target "
+                         "is running and that the machines have free disk space, and try again"),
                 conditionMessage(object, u"Restore"_s));
         }
         if (object.value(u"spec")[u"fromBackup"].toString().isEmpty()) {
             CASTELLO_CO_CHECK(suspendBackups(access, volume.volume));
             co_return failure(ErrorCode::Conflict,
-                Text::tr("the volume %1 was made without its data, perhaps from Git. Take it out "
-                         "of Git, delete it, and deploy again. Meanwhile its label %2 keeps the "
-                         "schedule from pushing out the good backups")
+                Text::tr("the volume %1 was created without its data, possibly from Git. Remove it "
+                         "from Git, delete it, and deploy again. Until then, its label %2 prevents "
+                         "scheduled backups from replacing the good backups")
                     .arg(volume.volume, kNoJobsLabel));
         }
         if (status[u"restoreInitiated"].toBool() && !status[u"restoreRequired"].toBool()) {
@@ -156,7 +158,7 @@ Async<void> restoreInto(VolumeAccess access, KeptVolume volume, VolumeBackup bac
         }
         CASTELLO_CO_TRY(progress, restoreProgress(access, volume.volume));
         const QString unplaced = conditionMessage(object, u"Scheduled"_s);
-        access.say(Text::tr("the data of %1: %2%").arg(volume.claim).arg(progress)
+        access.say(Text::tr("restoring the data of %1: %2%").arg(volume.claim).arg(progress)
             + (unplaced.isEmpty() ? QString() : u"; "_s + unplaced));
         CASTELLO_CO_CHECK(access.pause(attempt));
     }

@@ -36,11 +36,12 @@ Async<void> takeSnapshot(VolumeAccess access, LivingVolume volume, QString name)
         }
         if (access.now() > end) { // it tries again after an error
             co_return failureWithRemedy(ErrorCode::Timeout,
-                Text::tr("Longhorn takes no snapshot of it"),
-                {Text::tr("To see why, run"), access.cluster->suggest(Suggestion::Health)},
+                Text::tr("Longhorn did not take a snapshot of the volume in time"),
+                {Text::tr("To see the cause of this error, run"),
+                    access.cluster->suggest(Suggestion::Health)},
                 snapshot[u"status"][u"error"].toString());
         }
-        access.say(Text::tr("the snapshot of %1").arg(volume.name()));
+        access.say(Text::tr("waiting for the snapshot of %1").arg(volume.name()));
         CASTELLO_CO_CHECK(access.pause(attempt));
     }
 }
@@ -84,7 +85,8 @@ Async<VolumeBackup> backUpOnce(VolumeAccess access, LivingVolume volume)
         if (object.isEmpty() || status[u"state"] == "Error"_L1
             || status[u"state"] == "Unknown"_L1) {
             co_return failure(ErrorCode::Unexpected,
-                Text::tr("its backup failed; see that the target runs and has room"),
+                Text::tr("the backup failed; check that the backup target is running and has free "
+                         "space"),
                 status[u"error"].toString());
         }
         movedAt
@@ -94,10 +96,10 @@ Async<VolumeBackup> backUpOnce(VolumeAccess access, LivingVolume volume)
         if (access.now() - movedAt > kStallPatience) {
             co_return failure(ErrorCode::Timeout,
                 Text::tr(
-                    "its backup has stood at %1% for half an hour; see what holds the target up")
+                    "the backup has been stuck at %1% for half an hour; check the backup target")
                     .arg(progress));
         }
-        access.say(Text::tr("the backup of %1: %2%").arg(volume.name()).arg(progress));
+        access.say(Text::tr("waiting for the backup of %1: %2%").arg(volume.name()).arg(progress));
         CASTELLO_CO_CHECK(access.pause(attempt));
     }
 }
@@ -106,7 +108,8 @@ Async<VolumeBackup> backUp(VolumeAccess access, LivingVolume volume)
 {
     if (volume.isFaulted) {
         co_return failure(ErrorCode::Conflict,
-            Text::tr("it is faulted, and cannot be read; bring its machines back"));
+            Text::tr("the volume is faulted and cannot be read; bring the machines that hold its "
+                     "replicas back online"));
     }
     auto backup = co_await backUpOnce(access, volume);
     if (!backup && backup.error().code == ErrorCode::Unexpected) { // goes on where that one ended

@@ -119,10 +119,12 @@ Result<void> requireOwnVolumes(const Site &site, const ObservedVolumes &seen)
             other.finalAt.isValid() ? QList<KeptVolume>() : seen.awaited()) {
             if (std::ranges::contains(other.volumes, kept.volume, &KeptVolume::volume)) {
                 return failure(ErrorCode::Conflict,
-                    Text::tr("the volume of %1 lives in another cluster of this castle, as %2 "
-                             "says, and two clusters would mix its backups. If that cluster is "
-                             "destroyed, delete that file. If it lives, delete %3: then a deploy "
-                             "begins empty, and a move brings the data")
+                    Text::tr(
+                        "according to the file %2, the volume of the PVC %1 is in use in another "
+                        "cluster of this castle, and two clusters would mix up its backups. If "
+                        "that cluster has been destroyed, delete that file. If it is still "
+                        "running, delete %3: a deploy then starts with empty volumes, and a move "
+                        "of the cluster to another provider transfers the data")
                         .arg(kept.claim,
                             QDir::toNativeSeparators(path),
                             QDir::toNativeSeparators(volumeListPath(site))));
@@ -189,13 +191,14 @@ Async<void> commitVolumeList(SitePointer site, std::stop_token stop)
         const QStringList files {ownFile(site->castle, kVolumeListFile)};
         kept = co_await keepFiles(*site->infrastructure,
             files,
-            u"List the volumes of %1\n"_s.arg(site->castle.name),
+            u"Update the volume list of %1\n"_s.arg(site->castle.name),
             site->now(),
             stop);
     }
     co_return kept.transform_error([&site](Error error) {
         return std::move(error).within(
-            Text::tr("%1 is saved, but not in Git").arg(ownFile(site->castle, kVolumeListFile)));
+            Text::tr("%1 is saved on this computer, but not in the Git repository")
+                .arg(ownFile(site->castle, kVolumeListFile)));
     });
 }
 

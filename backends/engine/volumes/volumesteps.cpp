@@ -22,7 +22,7 @@ namespace {
 Async<void> keepListInGit(VolumeAccess access)
 {
     if (const auto &repository = access.cluster->castle.gitops.infrastructure) {
-        access.say(Text::tr("%1 to take the castle's files").arg(repository->remote));
+        access.say(Text::tr("pushing the castle's files to %1").arg(repository->remote));
         CASTELLO_CO_CHECK(keepInfrastructure(access.cluster->site, access.stop));
     }
     co_return {};
@@ -32,7 +32,7 @@ Async<LastBackup> backUpAndList(VolumeAccess access)
 {
     if (!access.cluster->world.isKubernetesReachable) {
         co_return failure(ErrorCode::Unreachable,
-            Text::tr("the cluster does not answer; a deploy starts its machines"));
+            Text::tr("the cluster is unreachable; run a deploy to start its machines"));
     }
     const Site &site = *access.cluster->site;
     CASTELLO_CO_TRY(made, makeLastBackup(access));
@@ -81,7 +81,7 @@ Async<QString> listEarlierBackups(VolumeAccess access, StepNotes *context)
 {
     const ObservedVolumes &seen = access.cluster->world.volumes;
     if (seen.cluster.isEmpty()) {
-        co_return Text::tr("the cluster does not answer, so the list stays as it is");
+        co_return Text::tr("the cluster is unreachable, so the volume list is not updated");
     }
     const VolumeList list = seen.nextList();
     if (list.volumes.isEmpty() && seen.list.volumes.isEmpty()) {
@@ -93,7 +93,8 @@ Async<QString> listEarlierBackups(VolumeAccess access, StepNotes *context)
     if (const auto kept = co_await commitVolumeList(access.cluster->site, access.stop); !kept) {
         context->warn(kept.error().toString());
     }
-    co_return Text::tr("%n volume(s) listed", nullptr, int(list.volumes.size()));
+    co_return Text::tr(
+        "%n volume(s) listed in the castle's volume list file", nullptr, int(list.volumes.size()));
 }
 
 Async<QString> backUpVolumes(ClusterPointer cluster, Step, StepNotes *context, std::stop_token stop)
@@ -101,8 +102,9 @@ Async<QString> backUpVolumes(ClusterPointer cluster, Step, StepNotes *context, s
     CASTELLO_CO_TRY(access, VolumeAccess::forStep(cluster, context, stop));
     const auto made = co_await backUpAndList(access);
     if (made && !made->runningPods.isEmpty()) {
-        context->warn(Text::tr("these pods have no controller that could be held back, and ran on; "
-                               "their backups are as after a power cut: %1")
+        context->warn(Text::tr(
+            "these pods kept running because they have no controller that could be paused, so "
+            "their backups are only crash-consistent, as after a power failure: %1")
                 .arg(made->runningPods.join(u", ")));
     }
     if (made) {
@@ -116,13 +118,13 @@ Async<QString> backUpVolumes(ClusterPointer cluster, Step, StepNotes *context, s
         isUncordoned = (co_await uncordonAll(access)).has_value();
     }
     if (!isUncordoned) {
-        context->warn(Text::tr("machines may still be cordoned, and applications stopped; a deploy "
-                               "lets them run again"));
+        context->warn(Text::tr("machines may still be cordoned and applications stopped; run a "
+                               "deploy to start them again"));
     }
     Error error = made.error();
     if (error.code != ErrorCode::Cancelled) {
-        error.message = Text::tr(
-            "no last backup, so nothing was destroyed; “--without-data” destroys without one. %1")
+        error.message = Text::tr("the final backup failed, so nothing was destroyed; to destroy "
+                                 "without a backup, add “--without-data”. %1")
                             .arg((error.context + QStringList {error.message}).join(u": "));
         error.context.clear();
     }
@@ -142,7 +144,7 @@ Async<QString> reserveVolumes(
         }
         CASTELLO_CO_CHECK(createClaimForOperator(access, volume));
     }
-    co_return Text::tr("%n volume(s) reserved", nullptr, reserved);
+    co_return Text::tr("%n volume(s) reserved for restoring from backup", nullptr, reserved);
 }
 
 Async<QString> awaitBackupTarget(
@@ -155,12 +157,13 @@ Async<QString> awaitBackupTarget(
         if (!unlisted.isEmpty()) {
             context->warn(Remedy(Text::tr("To list the backups that you can restore, run"),
                 cluster->suggest(Suggestion::Backups))
-                    .after(Text::tr("the backup target has backups of PVCs that are not in %1, and "
-                                    "that start empty: %2")
+                    .after(
+                        Text::tr("the backup target has backups of PVCs that are not in the volume "
+                                 "list %1, so these PVCs are not restored and start empty: %2")
                             .arg(ownFile(cluster->castle, kVolumeListFile), unlisted.join(u", "))));
         }
     }
-    co_return Text::tr("is available");
+    co_return Text::tr("the backup target is available");
 }
 
 Async<QString> restoreVolume(
@@ -176,15 +179,15 @@ Async<QString> restoreVolume(
     const auto kept = std::ranges::find(awaited, step.subject, &KeptVolume::claim);
     const LivingVolume *holder = seen.holderOf(step.subject);
     if (kept == awaited.cend()) {
-        co_return Text::tr("is there already");
+        co_return Text::tr("the volume already exists");
     }
     if (holder == nullptr || (!holder->isRestoring && holder->volume != kept->volume)) {
         co_return failureWithRemedy(ErrorCode::Conflict,
             holder ? displacedNote(access.cluster->castle, *kept, access.cluster->world.scope)
-                   : Note(Text::tr("its claim was deleted meanwhile; deploy again")));
+                   : Note(Text::tr("the PVC was deleted in the meantime; deploy again")));
     }
     CASTELLO_CO_TRY(backup, finishRestore(access, *kept, *holder));
-    co_return Text::tr("is as it was on %1")
+    co_return Text::tr("restored from the backup of %1")
         .arg(QLocale().toString(backup.time.toLocalTime(), QLocale::ShortFormat));
 }
 
@@ -200,14 +203,15 @@ Async<QString> listVolumes(ClusterPointer cluster, Step, StepNotes *context, std
         co_return std::unexpected(saved.error());
     }
     if (const auto kept = co_await keepListInGit(access); !kept && !stop.stop_requested()) {
-        context->warn(
-            Text::tr("the castle's files cannot be kept in Git: %1").arg(kept.error().toString()));
+        context->warn(Text::tr("the castle's files cannot be stored in Git: %1")
+                .arg(kept.error().toString()));
     }
     if (const QList<KeptVolume> displaced = seen.displaced(); !displaced.isEmpty()) {
         co_return failureWithRemedy(ErrorCode::Conflict,
             displacedNote(access.cluster->castle, displaced.first(), access.cluster->world.scope));
     }
-    co_return Text::tr("%n volume(s) listed", nullptr, int(list.volumes.size()));
+    co_return Text::tr(
+        "%n volume(s) listed in the castle's volume list file", nullptr, int(list.volumes.size()));
 }
 
 } // namespace

@@ -20,7 +20,8 @@ Async<void> noteLocation(Planning *it)
     if (!world.location) {
         co_return {};
     }
-    it->notes.append(Text::tr("this plan is for %1").arg(toText(*world.location)));
+    it->notes.append(
+        Text::tr("the cloud location of this plan is %1").arg(toText(*world.location)));
     if (!it->isDeploy() && !it->hasSteps && world.vms.isEmpty()) {
         std::ignore = recordDeployment(*it->site, std::nullopt); // a stale record is harmless
     }
@@ -33,13 +34,13 @@ QCoro::Task<QString> describeCharges(SitePointer site, CloudLocation location, s
         Text::tr("To remove the whole cluster, run"), site->suggest(Suggestion::Destroy));
     const auto world = co_await observeProviders(site, {}, stop);
     if (!world) {
-        co_return removal.after(Text::tr("Resources of %1 may exist in %2, and are charged.")
+        co_return removal.after(Text::tr("Resources of %1 may exist in %2 and incur charges.")
                 .arg(site->castle.name, toText(location)));
     }
     const CloudCharges charges
         = kindOf(site->castle.providers.first()).porting->charges(site->castle, *world);
     if (charges.resources.isEmpty()) {
-        co_return Text::tr("Nothing that is charged exists in %1.").arg(toText(location));
+        co_return Text::tr("No billable resources exist in %1.").arg(toText(location));
     }
     co_return removal.after(Text::tr("These resources exist in %1, and cost %2: %3.")
             .arg(toText(location),
@@ -81,7 +82,8 @@ QCoro::Task<QString> reviewAfterRun(PlannedWorld planned, bool isComplete, std::
         closed = co_await keepInfrastructure(site, stop);
     }
     co_return closed ? QString()
-                     : Text::tr("The cluster is destroyed, but its record could not be updated: %1")
+                     : Text::tr("The cluster is destroyed, but the file that records its cloud "
+                                "deployment could not be updated: %1")
                            .arg(closed.error().toString());
 }
 

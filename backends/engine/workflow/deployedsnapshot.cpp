@@ -42,7 +42,8 @@ Result<void> writeDeployedSnapshot(const QString &folder, const QList<GeneratedF
         !written) {
         return writeFailure(written.error(),
             ErrorCode::PermissionDenied,
-            Text::tr("%1 cannot be written; the next preview has nothing to compare with")
+            Text::tr("%1 cannot be written, so the generated files cannot be compared with this "
+                     "deploy later")
                 .arg(snapshotFile(folder)));
     }
     return {};

@@ -41,8 +41,8 @@ Result<void> requireFreeAddresses(
             if (machine && !vm.isTemplate // which never runs
                 && vm.address == machine->address() && !isOurs(vm)) {
                 return failure(ErrorCode::Occupied,
-                    Text::tr("the address %1 of %2 belongs to VM %3 (%4) on %5, which is not of "
-                             "this castle; change the address, or remove that VM")
+                    Text::tr("the address %1 of %2 is used by VM %3 (%4) on %5, which does not "
+                             "belong to this castle; change the address, or remove that VM")
                         .arg(machine->address().toString(), machine->name)
                         .arg(vm.id, vm.name, vm.host.toString()));
             }
@@ -217,8 +217,9 @@ Result<void> requireAcceptedLosses(const Plan &plan)
         return {};
     }
     return failure(ErrorCode::Conflict,
-        Text::tr("this deploy would destroy the last replica of %1, so nothing was done. Keep the "
-                 "machines that hold the data, or add --allow-data-loss to accept the loss")
+        Text::tr(
+            "this deploy would destroy the last Longhorn replica of %1, so nothing was done. Keep "
+            "the machines that hold the data, or add --allow-data-loss to accept the loss")
             .arg(lost.join(", "_L1)));
 }
 

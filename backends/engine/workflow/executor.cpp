@@ -44,8 +44,8 @@ Async<QString> EngineExecutor::execute(Step step, StepNotes *context, std::stop_
         if (!hasAccess) {
             co_return failure(ErrorCode::NotFound,
                 QCoreApplication::translate("castello::EngineExecutor",
-                    "the secrets bundle %1 is gone; restore it from Git: without it nobody can "
-                    "talk to these machines")
+                    "the secrets bundle %1 is missing; restore it from Git, because the machines "
+                    "cannot be accessed without it")
                     .arg(bundlePath(*cluster->site)));
         }
     }

@@ -15,8 +15,9 @@ namespace {
 QString objectionTo(const Verification &found, Plan::Purpose purpose)
 {
     if (!found.leftovers.isEmpty()) {
-        return Text::tr("the machines are gone, but what is listed above is still there.") + u' '
-            + found.advice;
+        return Text::tr("the machines were destroyed, but the cluster's resources that are listed "
+                        "above still exist.")
+            + u' ' + found.advice;
     }
     if (!found.now.plan.hasChanges()) {
         return {};
@@ -24,8 +25,8 @@ QString objectionTo(const Verification &found, Plan::Purpose purpose)
     return purpose == Plan::Purpose::Deploy
         ? Text::tr("the run finished, but the cluster does not match the castle; see the plan "
                    "above and deploy again")
-        : Text::tr("the run ended well, yet something of the castle is there again; see the plan "
-                   "above and destroy again");
+        : Text::tr("the run finished, but resources of the cluster exist again; see the plan above "
+                   "and destroy again");
 }
 
 /// A machine that somebody moved since is still the same one; a new one goes where it was said.

@@ -44,8 +44,8 @@ Async<Workflow::End> Workflow::perform(WorkflowView view, std::stop_token stop)
     if (exceedsConfirmation()) {
         co_return failure(ErrorCode::Conflict,
             Text::tr(
-                "the castle or the cluster has changed since the plan was made, and more would "
-                "have to be done; nothing was done. Review what is planned now, and plan again"));
+                "the castle or the cluster has changed since the plan was made, and more changes "
+                "are now needed; nothing was done. Plan again and review the new plan"));
     }
     if (!mayRun) {
         co_return std::unexpected(mayRun.error());

@@ -93,7 +93,7 @@ Async<quint16> LabClient::resolve(QString host, quint16 port, std::stop_token st
     if (!answer && answer.error().code == ErrorCode::InvalidInput) {
         co_return failure(ErrorCode::NotFound,
             QCoreApplication::translate(
-                "castello::Lab", "Nothing answers at %1 port %2 in the lab.")
+                "castello::Lab", "Nothing responds at %1 port %2 in the simulated lab.")
                 .arg(host)
                 .arg(port));
     }

@@ -28,7 +28,8 @@ struct Abort
 Error unreachable(const QString &detail)
 {
     return {ErrorCode::Unreachable,
-        QCoreApplication::translate("castello::Lab", "The lab does not answer; start it again."),
+        QCoreApplication::translate(
+            "castello::Lab", "The simulated lab does not respond; start it again."),
         detail,
         {}};
 }
@@ -41,7 +42,8 @@ Async<QJsonObject> askLab(QString socketPath, QJsonObject request, std::stop_tok
     QLocalSocket socket;
     const auto stoppedError = [&deadline] {
         return deadline.explain({ErrorCode::Cancelled,
-            QCoreApplication::translate("castello::Lab", "The question to the lab was cancelled."),
+            QCoreApplication::translate(
+                "castello::Lab", "The request to the simulated lab was cancelled."),
             {},
             {}});
     };
@@ -65,7 +67,7 @@ Async<QJsonObject> askLab(QString socketPath, QJsonObject request, std::stop_tok
     const QJsonObject answer = QJsonDocument::fromJson(socket.readLine()).object();
     if (answer.contains(u"error"_s)) {
         co_return failure(ErrorCode::InvalidInput,
-            QCoreApplication::translate("castello::Lab", "The lab refuses this."),
+            QCoreApplication::translate("castello::Lab", "The simulated lab rejected the request."),
             answer[u"error"_s].toString());
     }
     co_return answer;

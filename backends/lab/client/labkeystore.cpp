@@ -23,7 +23,7 @@ Async<void> LabKeyStore::remove(QString name)
 
 QString LabKeyStore::description() const
 {
-    return QCoreApplication::translate("castello::Lab", "the lab's memory");
+    return QCoreApplication::translate("castello::Lab", "the simulated lab's in-memory key store");
 }
 
 } // namespace castello

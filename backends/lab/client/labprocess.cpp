@@ -69,7 +69,8 @@ Result<void> launch(const QString &stateFolder, const LabProgram &program)
     if (!process.startDetached()) {
         return failure(ErrorCode::Unexpected,
             QCoreApplication::translate("castello::Lab",
-                "The lab %1 cannot be started; build or install it beside castello.")
+                "The simulated lab (%1) cannot be started; build or install it in the same folder "
+                "as castello.")
                 .arg(process.program()),
             process.errorString());
     }
@@ -85,7 +86,7 @@ Async<LabClient> connectToLab(QString stateFolder, std::stop_token stop)
     if (status.version != QStringLiteral(CASTELLO_VERSION)) {
         co_return failure(ErrorCode::Conflict,
             QCoreApplication::translate("castello::Lab",
-                "The running lab is of version %1; stop it with \"castello lab stop\".")
+                "The running lab has a different version (%1); stop it with \"castello lab stop\".")
                 .arg(status.version));
     }
     co_return client;
@@ -109,7 +110,8 @@ Async<LabClient> startLab(QString stateFolder, LabProgram program, std::stop_tok
         }
     }
     co_return failure(ErrorCode::Unexpected,
-        QCoreApplication::translate("castello::Lab", "The lab does not answer; its log is %1.")
+        QCoreApplication::translate(
+            "castello::Lab", "The simulated lab does not respond; see its log in %1.")
             .arg(QDir(stateFolder).filePath(u"lab.log"_s)));
 }
 

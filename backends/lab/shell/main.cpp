@@ -44,7 +44,7 @@ std::optional<QList<FaultRule>> scenarioOf(const QString &path)
     }
     const auto rules = readScenario(file.readAll(), path);
     if (!rules) {
-        complain(u"the scenario is not right:\n"_s + rules.error().join(u'\n'));
+        complain(u"the scenario file is invalid:\n"_s + rules.error().join(u'\n'));
         return std::nullopt;
     }
     return *rules;
@@ -59,20 +59,21 @@ int main(int argc, char **argv)
     QCoreApplication::setApplicationName(u"castello-lab"_s);
     QCoreApplication::setApplicationVersion(QStringLiteral(CASTELLO_VERSION));
     QCommandLineParser parser;
-    parser.setApplicationDescription(u"The simulated data centre of Castello."_s);
+    parser.setApplicationDescription(
+        u"Castello's simulated lab. It simulates Proxmox VE, Talos Linux and Kubernetes."_s);
     parser.addHelpOption();
     parser.addVersionOption();
     parser.addOptions({
-        {u"state"_s, u"Folder of this lab."_s, u"folder"_s, defaultLabFolder()},
-        {u"speed"_s, u"How many times faster than life."_s, u"factor"_s, u"20"_s},
+        {u"state"_s, u"Folder for the lab's state."_s, u"folder"_s, defaultLabFolder()},
+        {u"speed"_s, u"Simulation speed, as a multiple of real time."_s, u"factor"_s, u"20"_s},
         {u"release"_s,
-            u"Which Proxmox VE it plays: %1."_s.arg(PveRelease::names().join(u", "_s)),
+            u"Proxmox VE release to simulate: %1."_s.arg(PveRelease::names().join(u", "_s)),
             u"release"_s,
             PveRelease().name()},
         {u"scenario"_s,
-            u"What shall go wrong: a JSON file, see backends/lab/README.md."_s,
+            u"JSON file with the faults to inject. See backends/lab/README.md."_s,
             u"file"_s},
-        {u"foreground"_s, u"Print where the lab is reached."_s},
+        {u"foreground"_s, u"Print the URL of the simulated Proxmox VE API."_s},
     });
     parser.process(application);
 
@@ -85,17 +86,17 @@ int main(int argc, char **argv)
     }
     const auto release = PveRelease::named(parser.value(u"release"_s));
     if (!release) {
-        return complain(u"there is no release %1 in the lab; it plays %2"_s.arg(
+        return complain(u"the lab cannot simulate release %1; use one of: %2"_s.arg(
             parser.value(u"release"_s), PveRelease::names().join(u", "_s)));
     }
     const QDir state(parser.value(u"state"_s));
     if (!QDir().mkpath(state.path())) {
-        return complain(u"cannot make the folder %1"_s.arg(state.path()));
+        return complain(u"cannot create the folder %1"_s.arg(state.path()));
     }
     QLockFile lock(state.filePath(u"lab.lock"_s));
     lock.setStaleLockTime(0ms);
     if (!lock.tryLock()) {
-        complain(u"another lab has the folder %1"_s.arg(state.path()));
+        complain(u"another lab is using the folder %1"_s.arg(state.path()));
         return 3;
     }
     // Castles of earlier worlds: their secrets went with those, and what Git has was encrypted for

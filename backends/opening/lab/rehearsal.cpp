@@ -155,7 +155,7 @@ Async<std::shared_ptr<Site>> openRehearsal(
         if (kind != ProxmoxSettings::kind() && kind != AwsSettings::kind()) {
             co_return failure(ErrorCode::InvalidInput,
                 QCoreApplication::translate("castello::OpenSite",
-                    "the lab does not play %1, so this castle cannot be rehearsed")
+                    "the lab does not simulate %1, so this castle cannot be rehearsed")
                     .arg(kind->title));
         }
     }
@@ -184,7 +184,7 @@ Async<std::shared_ptr<Site>> openRehearsal(
     if (made->infrastructure) {
         GitRemote &remote = made->infrastructure->remote;
         made->infrastructure->folder = made->filesFolder;
-        made->infrastructureName = Text::tr("the lab's stand-in for %1").arg(remote.url);
+        made->infrastructureName = Text::tr("the lab's simulation of %1").arg(remote.url);
         remote.url = labRepositoryPath(repositories, labInfrastructure(castle));
     }
     if (made->workloads) {

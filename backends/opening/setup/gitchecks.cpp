@@ -49,7 +49,7 @@ Async<SetupRow> deployKeyRow(SitePointer site, std::stop_token stop)
     }
     row.state = SetupState::ToDo;
     if (!QDir(site->filesFolder).exists(fluxKeyFiles(site->castle).last())) {
-        row.text = Text::tr("The key has not been created yet.");
+        row.text = Text::tr("The deploy key has not been created yet.");
         row.fixes = {SetupFix::CreateDeployKey};
         co_return row;
     }
@@ -75,7 +75,8 @@ Async<SetupRow> deployKeyRow(SitePointer site, std::stop_token stop)
                            : Text::tr("Add the public key to %1 as a read-only deploy key."))
                        .arg(remote.url);
         if (access.error().code != ErrorCode::PermissionDenied) {
-            row.text += u' ' + Text::tr("The test failed: %1").arg(access.error().toString());
+            row.text += u' '
+                + Text::tr("The test of the deploy key failed: %1").arg(access.error().toString());
         }
     }
     co_return row;

@@ -67,8 +67,9 @@ Async<QStringList> storeSecret(std::shared_ptr<KeyStore> keys, QString entry, Se
 {
     if (entry == kOperatorIdentityName) {
         if (auto identities = AgeIdentity::parseFile(value); !identities) {
-            co_return std::unexpected(
-                std::move(identities).error().within(Text::tr("nothing was stored")));
+            co_return std::unexpected(std::move(identities)
+                    .error()
+                    .within(Text::tr("nothing was stored in the key store")));
         }
     }
     CASTELLO_CO_TRY(before, keys->read(entry));

@@ -21,7 +21,7 @@ SetupCheck publishingSteps(const Castle &castle)
         if (app.follow.isEmpty()) {
             continue;
         }
-        check.rows << SetupRow {Text::tr("Site files"),
+        check.rows << SetupRow {Text::tr("Website files"),
             SetupState::Warning,
             Text::tr("Add the Containerfile, nginx.conf and the workflow to the repository of %1, "
                      "and push to %2.")
@@ -29,7 +29,7 @@ SetupCheck publishingSteps(const Castle &castle)
             {SetupFix::WriteSiteFiles},
             name};
         if (app.credentials.isEmpty()) {
-            add(Text::tr("Image"),
+            add(Text::tr("Container image"),
                 Text::tr("After the first push, make %1 public, or give the application a registry "
                          "login.")
                     .arg(imageName(app.image)));
@@ -37,7 +37,7 @@ SetupCheck publishingSteps(const Castle &castle)
         if (!app.host.isEmpty()) {
             hasHost = true;
             add(Text::tr("DNS record"),
-                (traefik.isBehindTunnel ? Text::tr("Point %1 at your tunnel.")
+                (traefik.isBehindTunnel ? Text::tr("Point the DNS record of %1 at your tunnel.")
                         : castle.replica
                         ? Text::tr("Point %1 at the load balancer or its Elastic IP.")
                         : Text::tr("Point %1 at your router's public address."))
@@ -50,7 +50,7 @@ SetupCheck publishingSteps(const Castle &castle)
                 .arg(traefik.address ? traefik.address->toString() : u"Traefik"_s));
     }
     add(Text::tr("Deploy key"),
-        Text::tr("Give it write access, so that Flux can commit each new version."));
+        Text::tr("Give the deploy key write access, so that Flux can commit each new version."));
     return check;
 }
 

@@ -103,8 +103,8 @@ Async<SetupCheck> scanAddresses(ClusterPointer cluster, std::stop_token stop)
     if (findings.isEmpty()) {
         check.rows << SetupRow {{},
             SetupState::Ready,
-            Text::tr("Nothing answers at the addresses that the next deploy takes. Keep them out "
-                     "of your DHCP range."),
+            Text::tr("No device responds at the addresses that the next deploy will use. Keep them "
+                     "out of your DHCP range."),
             {SetupFix::CheckAgain}};
     }
     co_return check;
@@ -114,7 +114,7 @@ Async<SetupCheck> checkAgeKey(SitePointer site)
 {
     CASTELLO_CO_TRY(identities, readOperatorIdentities(site->keys));
     SetupCheck check {SetupTopic::AgeKey};
-    const QString label = Text::tr("Your key");
+    const QString label = Text::tr("Your age key");
     if (identities.isEmpty()) {
         check.rows << SetupRow {label,
             SetupState::ToDo,
@@ -130,7 +130,7 @@ Async<SetupCheck> checkAgeKey(SitePointer site)
     check.rows << (isOperator
             ? SetupRow {label,
                   SetupState::Ready,
-                  Text::tr("Stored in %1.").arg(site->keys->description()),
+                  Text::tr("Your age key is stored in %1.").arg(site->keys->description()),
                   {SetupFix::CopyPublicKey},
                   recipient}
             : SetupRow {label,
@@ -139,9 +139,9 @@ Async<SetupCheck> checkAgeKey(SitePointer site)
                   {SetupFix::AddOperator},
                   recipient});
     const auto backup = findAgeKeyBackup(recipient);
-    check.rows << SetupRow {Text::tr("Backup"),
+    check.rows << SetupRow {Text::tr("Age key backup"),
         backup ? SetupState::Ready : SetupState::ToDo,
-        backup ? Text::tr("Verified on %1: %2")
+        backup ? Text::tr("The backup of your age key was verified on %1. It is in the file %2")
                      .arg(QLocale().toString(backup->verified, QLocale::ShortFormat),
                          QDir::toNativeSeparators(backup->file))
                : Text::tr(
@@ -153,7 +153,7 @@ Async<SetupCheck> checkAgeKey(SitePointer site)
         return !chartLogin(site->castle, chart).isEmpty();
     });
     if (isOperator && hasAppSecrets && site->clusterRecipient.isEmpty()) {
-        check.rows << SetupRow {Text::tr("Cluster key"),
+        check.rows << SetupRow {Text::tr("Cluster's age key"),
             SetupState::ToDo,
             Text::tr("The cluster needs its own age key to decrypt the secrets of applications and "
                      "charts."),
@@ -169,13 +169,13 @@ Async<SetupCheck> checkOtherSecrets(SitePointer site)
         CASTELLO_CO_TRY(value, site->keys->read(secret.entry));
         SetupRow row {secret.entry,
             SetupState::ToDo,
-            Text::tr("%1: missing."),
+            Text::tr("%1: missing from the key store."),
             {SetupFix::EnterSecret},
             secret.entry};
         if (value) {
             const bool isValid = secret.accepts(KeptLogin::parse(*value).credentials);
             row.state = isValid ? SetupState::Ready : SetupState::Failed;
-            row.text = isValid ? Text::tr("%1: saved, not tested.")
+            row.text = isValid ? Text::tr("%1: saved in the key store, not tested.")
                                : Text::tr("%1: the saved value has the wrong format.");
         }
         row.text = row.text.arg(secret.purpose);

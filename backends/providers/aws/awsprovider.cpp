@@ -159,8 +159,9 @@ public:
             CASTELLO_CO_TRY(isOn, order.acceptsProxyProtocol());
             CASTELLO_CO_CHECK(
                 converge(work, [&] { return nextOfProxyProtocol(m_at, isOn, stop); }));
-            co_return StepResult {
-                isOn ? Text::tr("is on") : Text::tr("is off, because Traefik does not accept it")};
+            co_return StepResult {isOn
+                    ? Text::tr("the PROXY protocol is on")
+                    : Text::tr("the PROXY protocol is off, because Traefik does not accept it")};
         }
         if (order.kind == StepKind::CreateVm) {
             CASTELLO_CO_TRY(id, launchMachine(work, order));
@@ -171,25 +172,25 @@ public:
             CASTELLO_CO_CHECK(changeInstance(work, order));
         }
         if (order.kind == StepKind::DeleteResource || order.kind == StepKind::DestroyVm) {
-            co_return StepResult {Text::tr("is gone")};
+            co_return StepResult {Text::tr("the AWS resource is deleted")};
         }
         if (order.subject == kAwsBalancer) {
             CASTELLO_CO_TRY(
                 seen, lookAgain<OwnBalancer>([&] { return lookAtBalancer(m_at, stop); }));
             if (!seen.balancer) {
                 co_return failure(ErrorCode::NotFound,
-                    Text::tr("the load balancer is gone again; deploy once more"));
+                    Text::tr("the load balancer no longer exists; deploy again"));
             }
             co_return StepResult {seen.balancer->dnsName, {}, seen.balancer->dnsName};
         }
         if (isOfResource) {
-            co_return StepResult {Text::tr("is there")};
+            co_return StepResult {Text::tr("the AWS resource is set up")};
         }
         CASTELLO_CO_TRY(
             vm, lookAgain<std::optional<ObservedVm>>([&] { return read({{}, order.vm}, stop); }));
         co_return StepResult {vm && vm->address
-                ? Text::tr("is %1, at %2").arg(order.vm, vm->address->toString())
-                : Text::tr("is stopped"),
+                ? Text::tr("instance %1, at %2").arg(order.vm, vm->address->toString())
+                : Text::tr("the instance is stopped"),
             vm};
     }
 
@@ -199,7 +200,7 @@ public:
         const auto claim = vm
             ? order.claim(*vm)
             : failure(ErrorCode::NotFound,
-                  Text::tr("the instance %1 is gone; plan again").arg(order.vm.id));
+                  Text::tr("the instance %1 no longer exists; plan again").arg(order.vm.id));
         if (!claim) {
             co_return std::unexpected(claim.error());
         }
@@ -232,12 +233,12 @@ public:
     Async<Leftovers> findLeftovers(Plan, std::stop_token stop) const override
     {
         CASTELLO_CO_TRY(disks, volumes(m_at->client, m_at->own(), stop));
-        Leftovers left {
-            {}, Text::tr("Volumes cost money until somebody deletes them, in the EC2 console.")};
+        Leftovers left {{},
+            Text::tr("AWS charges for these volumes until you delete them in the EC2 console.")};
         for (const Volume &volume : std::as_const(disks)) {
             if (volume.state == u"available") { // somebody detached it, or told it to stay
                 left.things.append(
-                    Text::tr("the volume %1 of %2").arg(volume.id.text, volume.size.toString()));
+                    Text::tr("the volume %1 (%2)").arg(volume.id.text, volume.size.toString()));
             }
         }
         co_return left;

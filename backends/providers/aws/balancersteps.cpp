@@ -39,8 +39,9 @@ Async<bool> isOwn(TenancyPointer at, QString arn, std::stop_token stop)
 Async<void> refuseTakenName(QString name)
 {
     co_return failure(ErrorCode::Occupied,
-        Text::tr("a load balancer or target group that is not the castle's has the name %1, and is "
-                 "left alone; delete it, or rename the castle's provider")
+        Text::tr(
+            "a load balancer or target group named %1 already exists and does not belong to this "
+            "castle, so Castello does not change it. Delete it, or rename the castle's provider")
             .arg(name));
 }
 
@@ -132,10 +133,10 @@ Async<Move> nextOfBalancer(
         spec.subnets.append(network.subnetIn(zone));
     }
     if (spec.securityGroup.text.isEmpty() || spec.subnets.contains(SubnetId())) {
-        co_return Move {Text::tr("the VPC")};
+        co_return Move {Text::tr("waiting for the VPC")};
     }
     if (!seen.balancer) {
-        co_return Move {Text::tr("the load balancer"),
+        co_return Move {Text::tr("waiting for the load balancer"),
             [=] { return createOwnBalancer(at, network, spec, stop); }};
     }
     const QMap<int, int> ports = balancedPorts();
@@ -147,7 +148,8 @@ Async<Move> nextOfBalancer(
                 at->tagsFor(groupName(*at, port)),
                 10s,
                 2};
-            co_return Move {Text::tr("the target group %1").arg(group.name),
+            co_return Move {
+                Text::tr("waiting for the AWS load balancer's target group %1").arg(group.name),
                 [=] { return withoutResult(createTargetGroup(client, group, stop)); }};
         }
     }
@@ -155,7 +157,7 @@ Async<Move> nextOfBalancer(
     for (const int port : ports.keys()) {
         if (!std::ranges::contains(present, port, &Listener::port)) {
             co_return Move {
-                Text::tr("the listener on port %1").arg(port), [=] {
+                Text::tr("waiting for the AWS load balancer's listener on port %1").arg(port), [=] {
                     return listenOn(
                         at, seen.balancer->arn, port, seen.groups.value(port).arn, stop);
                 }};
@@ -167,7 +169,7 @@ Async<Move> nextOfBalancer(
 Move nextOfBalancerRemoval(
     const TenancyPointer &at, const OwnBalancer &seen, const std::stop_token &stop)
 {
-    const QString awaited = Text::tr("%1 to be deleted");
+    const QString awaited = Text::tr("waiting for the AWS resource %1 to be deleted");
     if (const auto &balancer = seen.balancer) {
         return {awaited.arg(balancer->name),
             [=, arn = balancer->arn] { return deleteBalancer(at->client, arn, stop); }};
@@ -203,7 +205,8 @@ Async<Move> nextOfProxyProtocol(TenancyPointer at, bool isOn, std::stop_token st
     for (const IngressPort &port : kIngressPorts) {
         if (seen.groups.contains(port.outer) && proxied.contains(port.outer) != isOn) {
             const TargetGroup group = seen.groups.value(port.outer);
-            co_return Move {Text::tr("the target group %1").arg(group.name),
+            co_return Move {
+                Text::tr("waiting for the AWS load balancer's target group %1").arg(group.name),
                 [=] { return setAttributes(at->client, group.arn, change, stop); }};
         }
     }
@@ -230,7 +233,9 @@ Async<Move> nextOfTarget(TenancyPointer at, Machine machine, QString instance, s
     CASTELLO_CO_TRY(seen, lookAtBalancer(at, stop));
     CASTELLO_CO_TRY(targets, lookAtTargets(at, seen, stop));
     for (const int port : balancedPortsOf(at->castle, machine)) {
-        const QString awaited = Text::tr("port %1 of the load balancer to lead there").arg(port);
+        const QString awaited
+            = Text::tr("waiting for port %1 of the load balancer to forward to this machine")
+                  .arg(port);
         if (!seen.groups.contains(port)) {
             co_return Move {awaited};
         }

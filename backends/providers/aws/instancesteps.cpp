@@ -24,8 +24,8 @@ constexpr auto kFormerTypeTag = "castello:former-type"_L1;
 Error notSurelyOurs(const QString &instance, const StepOrder &order)
 {
     return {ErrorCode::Conflict,
-        Text::tr("VM %1 is not %2 any more, or not surely ours: nothing was done to it. Look at it "
-                 "and plan again")
+        Text::tr("VM %1 is no longer the machine %2, or may not belong to this cluster, so it was "
+                 "not changed. Check the VM and plan again")
             .arg(instance, order.subject),
         {},
         {}};
@@ -51,8 +51,8 @@ Async<std::optional<IpAddress>> addressFor(Work work, Machine machine, SubnetId 
             work.at->client, Selection().where(u"subnet-id"_s, {subnet.text}), work.stop));
     const auto holder = std::ranges::find(cards, address, &NetworkInterface::privateAddress);
     if (address && holder != cards.cend() && holder->description.startsWith(u"ELB ")) {
-        work.notes->warn(Text::tr(
-            "the load balancer has taken %1, so AWS gives the machine another private address")
+        work.notes->warn(Text::tr("the load balancer is using the address %1, so AWS assigns "
+                                  "another private address to the machine")
                 .arg(address->toString()));
         co_return std::optional<IpAddress>();
     }
@@ -117,7 +117,7 @@ Async<Move> nextOfBirth(Birth *it)
     const TenancyPointer at = it->work.at;
     const QUuid machine = it->order.claim.machine;
     CASTELLO_CO_TRY(all, instances(at->client, at->ownById(), it->work.stop));
-    const QString awaited = Text::tr("the instance to run");
+    const QString awaited = Text::tr("waiting for the instance to start");
     for (const Instance &instance : std::as_const(all)) {
         const ObservedVm vm = toVm(instance, at->provider());
         if (isTerminated(instance) && instance.clientToken == it->token) {
@@ -136,7 +136,7 @@ Async<Move> nextOfBirth(Birth *it)
     CASTELLO_CO_TRY(network, lookAtNetwork(at, it->work.stop));
     if (network.subnetIn(it->order.wanted->host.host).text.isEmpty()
         || network.machinesGroup().text.isEmpty()) {
-        co_return Move {Text::tr("the VPC")};
+        co_return Move {Text::tr("waiting for the VPC")};
     }
     co_return Move {awaited, [it, network] { return launchOnce(it, network); }};
 }
@@ -160,21 +160,22 @@ Move nextOfPower(const TenancyPointer &at,
     const Client client = at->client;
     const QList<InstanceId> ids {instance.id};
     if (order.kind == StepKind::StartVm) {
-        const QString awaited = Text::tr("the instance to run");
+        const QString awaited = Text::tr("waiting for the instance to start");
         if (instance.state == Running && !instance.tags.value(kFormerTypeTag).isEmpty()) {
-            return {Text::tr("the tags of the instance"), [=, id = instance.id.text] {
-                        return createTags(client, {id}, {{kFormerTypeTag, QString()}}, stop);
-                    }};
+            return {Text::tr("waiting for the instance's tags to be updated"),
+                [=, id = instance.id.text] {
+                    return createTags(client, {id}, {{kFormerTypeTag, QString()}}, stop);
+                }};
         }
         return instance.state == Stopped
             ? Move {awaited, [=] { return startInstances(client, ids, stop); }}
             : Move {instance.state == Running && instance.publicAddress ? QString() : awaited};
     }
     if (order.kind == StepKind::DestroyVm) {
-        return {Text::tr("the instance to be terminated"),
+        return {Text::tr("waiting for the instance to be terminated"),
             [=] { return terminateInstances(client, ids, stop); }};
     }
-    const QString awaited = Text::tr("the instance to stop");
+    const QString awaited = Text::tr("waiting for the instance to stop");
     if (instance.state != Stopped) {
         return instance.state == Running
             ? Move {awaited, [=] { return stopInstances(client, ids, stop); }}
@@ -185,7 +186,7 @@ Move nextOfPower(const TenancyPointer &at,
         : instance.instanceType;
     return type == instance.instanceType
         ? Move {}
-        : Move {Text::tr("the instance to be a %1").arg(type),
+        : Move {Text::tr("waiting for the instance type to change to %1").arg(type),
               [=] { return changeType(client, instance, type, stop); }};
 }
 
@@ -198,7 +199,7 @@ Async<Move> nextOfInstance(TenancyPointer at, StepOrder order, std::stop_token s
         // Until then it has its address, and its volumes.
         co_return Move {instance->state == InstanceState::Terminated
                 ? QString()
-                : Text::tr("the instance to be terminated")};
+                : Text::tr("waiting for the instance to be terminated")};
     }
     QList<ObservedVm> others;
     for (const Instance &other : std::as_const(all)) {
@@ -226,15 +227,17 @@ Async<void> takeResizeBack(Work work, StepOrder order, QString formerType, Error
         }
         if (!done) {
             co_return failure(refusal.code,
-                Text::tr("AWS has no %1 free in this zone, and %2 did not start as a %3 again "
-                         "either: it is off. Deploy later, or with another instance type")
+                Text::tr("AWS has no capacity for %1 in this zone, and %2 did not restart with its "
+                         "previous type %3 either, so it is stopped. Deploy again later, or use "
+                         "another instance type")
                     .arg(refused, order.subject, formerType),
                 done.error().toString());
         }
     }
     co_return failure(refusal.code,
-        Text::tr("AWS has no %1 free in this zone, so %2 runs as a %3 again. Deploy later, or with "
-                 "another instance type; a machine that was drained takes no pods until then")
+        Text::tr("AWS has no capacity for %1 in this zone, so %2 is running with its previous type "
+                 "%3. Deploy again later, or use another instance type. If the node was drained, "
+                 "no new pods are scheduled on it until then")
             .arg(refused, order.subject, formerType),
         refusal.detail);
 }
@@ -273,7 +276,7 @@ Async<Image> talosImageFor(TenancyPointer at, QString instanceType, std::stop_to
     CASTELLO_CO_TRY(image, findImage(at->client, kImageOwner, name, stop));
     if (!image) {
         co_return failure(ErrorCode::NotFound,
-            Text::tr("Sidero Labs has published no AMI %1; take another release of Talos, or "
+            Text::tr("Sidero Labs has not published the AMI %1; use another Talos version or "
                      "another region")
                 .arg(name));
     }

@@ -48,12 +48,12 @@ Async<void> checkQuota(
     if (quota && needed > *quota) {
         findings->append(obstacle(*at,
             u"quota"_s,
-            Text::tr("the castle needs %1 vCPUs, and the account may run %2 in %3")
+            Text::tr("the cluster needs %1 vCPUs, but the account's quota is %2 in %3")
                 .arg(needed)
                 .arg(*quota)
                 .arg(at->client.region()),
-            Text::tr("ask for more: aws service-quotas request-service-quota-increase --region %1 "
-                     "--service-code ec2 --quota-code %2 --desired-value %3")
+            Text::tr("request an increase: aws service-quotas request-service-quota-increase "
+                     "--region %1 --service-code ec2 --quota-code %2 --desired-value %3")
                 .arg(at->client.region(), kStandardVcpuQuota, QString::number(needed))));
     }
     co_return {};
@@ -80,9 +80,10 @@ Async<void> checkOfferings(
             seen.append(wish);
             findings->append(obstacle(*at,
                 u"instance-type"_s,
-                Text::tr("%1 has no instances of type %2").arg(wish.zone, wish.instanceType),
+                Text::tr("zone %1 does not offer the instance type %2")
+                    .arg(wish.zone, wish.instanceType),
                 Text::tr(
-                    "name other zones for the provider, or another instanceType for the group")));
+                    "set other zones for the provider, or another instanceType for the group")));
         }
     }
     co_return {};
@@ -160,10 +161,10 @@ Async<QList<Diagnostic>> checkReadiness(
     if (const auto skew = std::chrono::abs(at->client.clockSkew()); skew.count() > 0) {
         findings.append(obstacle(*at,
             u"clock"_s,
-            Text::tr(
-                "this computer's clock is %1 seconds off AWS's, and certificates are made by it")
+            Text::tr("this computer's clock differs from AWS's by %1 seconds, and certificates are "
+                     "dated by this clock")
                 .arg(skew.count()),
-            Text::tr("set the clock")));
+            Text::tr("correct this computer's clock")));
     }
     for (Diagnostic &finding : findings) {
         finding.severity = Severity::Warning;

@@ -45,7 +45,7 @@ inline constexpr QLatin1StringView kAskedFact {"asked"};
 /// What a step does next.
 struct Move
 {
-    QString awaited; ///< translated, as the end of “waiting for …”; empty = the step is done
+    QString awaited; ///< a translated phrase, “waiting for the VPC”; empty = the step is done
     std::function<Async<void>()> make {}; ///< none = it comes by itself
 };
 

@@ -67,14 +67,15 @@ Async<Move> nextOfRules(TenancyPointer at, OwnNetwork seen, GroupId group, std::
     QList<IngressRule> missing = wanted;
     missing.removeIf([&present](const IngressRule &rule) { return present.contains(rule); });
     if (!missing.isEmpty()) {
-        co_return Move {Text::tr("the rules of %1").arg(group.text),
+        co_return Move {Text::tr("waiting for the rules of security group %1").arg(group.text),
             [=] { return allowIngress(at->client, group, missing, stop); }};
     }
     present.removeIf([&wanted](const IngressRule &rule) {
         return rule.description != kOwnRule || wanted.contains(rule);
     });
     if (!present.isEmpty()) {
-        co_return Move {Text::tr("old rules of %1 to go").arg(group.text),
+        co_return Move {Text::tr("waiting for the old rules of security group %1 to be removed")
+                            .arg(group.text),
             [=] { return revokeIngress(at->client, group, present, stop); }};
     }
     co_return Move {};
@@ -83,13 +84,13 @@ Async<Move> nextOfRules(TenancyPointer at, OwnNetwork seen, GroupId group, std::
 Async<void> refuseOtherNetwork()
 {
     co_return failure(ErrorCode::Conflict,
-        Text::tr("the castle's VPC has other addresses than its network, and cannot change them; "
-                 "write the old ones again, or destroy it first"));
+        Text::tr("the CIDR of the existing VPC differs from the castle's network and cannot be "
+                 "changed. Restore the previous CIDR, or destroy the cluster first"));
 }
 
 Move removalOf(const QString &id, const std::function<Async<void>()> &remove)
 {
-    return {Text::tr("%1 to be deleted").arg(id), remove};
+    return {Text::tr("waiting for the AWS resource %1 to be deleted").arg(id), remove};
 }
 
 /// Empty when the VPC has no network interface any more.
@@ -100,8 +101,9 @@ Async<Move> awaitEmptiness(TenancyPointer at, VpcId vpc, std::stop_token stop)
         if (!at->owns(card.tags)
             && !card.description.startsWith(u"ELB net/%1/"_s.arg(at->balancerName()))) {
             co_return failure(ErrorCode::Occupied,
-                Text::tr("%1 stays, because %2 is in it, which is not the castle's; the VPC itself "
-                         "costs nothing. Move or delete that, and destroy again")
+                Text::tr("%1 was not deleted because it contains %2, which does not belong to this "
+                         "castle. The VPC itself costs nothing. Move or delete that resource, then "
+                         "destroy again")
                     .arg(
                         vpc.text, card.instance.text.isEmpty() ? card.id.text : card.instance.text),
                 card.description);
@@ -111,7 +113,8 @@ Async<Move> awaitEmptiness(TenancyPointer at, VpcId vpc, std::stop_token stop)
         co_return Move {};
     }
     // Those of a balancer stay for minutes, and only AWS can delete them.
-    co_return Move {Text::tr("AWS to release %n network interface(s)", nullptr, int(cards.size()))};
+    co_return Move {
+        Text::tr("waiting for AWS to release %n network interface(s)", nullptr, int(cards.size()))};
 }
 
 } // namespace
@@ -152,18 +155,18 @@ Async<Move> nextOfVpc(TenancyPointer at, OwnNetwork seen, std::stop_token stop)
     const Tags tags = at->tagsFor(castle.name);
     const VpcId vpc = seen.vpc();
     if (seen.vpcs.isEmpty()) {
-        co_return Move {Text::tr("the VPC"), [=, cidr = vpcOf(castle)] {
+        co_return Move {Text::tr("waiting for the VPC"), [=, cidr = vpcOf(castle)] {
                             return withoutResult(createVpc(client, cidr, tags, stop));
                         }};
     }
     if (seen.vpcs.first().cidr != vpcOf(castle)) {
-        co_return Move {Text::tr("the VPC"), [] { return refuseOtherNetwork(); }};
+        co_return Move {Text::tr("waiting for the VPC"), [] { return refuseOtherNetwork(); }};
     }
     for (const QString &zone : zonesOf(castle)) {
         if (seen.subnetIn(zone).text.isEmpty()) {
             const QString name = client.region() + zone;
-            co_return Move {
-                Text::tr("the subnet in %1").arg(name), [=, cidr = subnetOf(castle, zone)] {
+            co_return Move {Text::tr("waiting for the VPC's subnet in zone %1").arg(name),
+                [=, cidr = subnetOf(castle, zone)] {
                     return withoutResult(createSubnet(client, vpc, name, cidr, tags, stop));
                 }};
         }
@@ -172,14 +175,14 @@ Async<Move> nextOfVpc(TenancyPointer at, OwnNetwork seen, std::stop_token stop)
     if (attached == seen.gateways.cend()) {
         const auto spare = std::ranges::find(seen.gateways, VpcId(), &Gateway::attachedTo);
         if (spare == seen.gateways.cend()) {
-            co_return Move {Text::tr("the internet gateway"),
+            co_return Move {Text::tr("waiting for the internet gateway"),
                 [=] { return withoutResult(createGateway(client, tags, stop)); }};
         }
-        co_return Move {Text::tr("the internet gateway to be attached"),
+        co_return Move {Text::tr("waiting for the internet gateway to be attached"),
             [=, id = spare->id] { return attachGateway(client, id, vpc, stop); }};
     }
     CASTELLO_CO_TRY(table, mainRouteTable(client, vpc, stop));
-    const QString route = Text::tr("the route to the internet");
+    const QString route = Text::tr("waiting for the route to the internet");
     if (!table) {
         co_return Move {route};
     }
@@ -194,15 +197,16 @@ Async<Move> nextOfVpc(TenancyPointer at, OwnNetwork seen, std::stop_token stop)
 Async<Move> nextOfFirewall(TenancyPointer at, OwnNetwork seen, std::stop_token stop)
 {
     if (seen.vpcs.isEmpty()) {
-        co_return Move {Text::tr("the VPC")};
+        co_return Move {Text::tr("waiting for the VPC")};
     }
     for (const QString name : {kMachinesGroup, kBalancerGroup}) {
         if (groupNamed(seen, name).text.isEmpty()) {
-            co_return Move {Text::tr("the security group “%1”").arg(name), [=, vpc = seen.vpc()] {
-                                const QString title = at->castle.name + u' ' + name;
-                                return withoutResult(createSecurityGroup(
-                                    at->client, vpc, name, title, at->tagsFor(title), stop));
-                            }};
+            co_return Move {
+                Text::tr("waiting for the security group “%1”").arg(name), [=, vpc = seen.vpc()] {
+                    const QString title = at->castle.name + u' ' + name;
+                    return withoutResult(createSecurityGroup(
+                        at->client, vpc, name, title, at->tagsFor(title), stop));
+                }};
         }
     }
     CASTELLO_CO_TRY(ofMachines, nextOfRules(at, seen, seen.machinesGroup(), stop));
@@ -228,7 +232,8 @@ Async<Move> nextOfRemoval(TenancyPointer at, OwnNetwork seen, std::stop_token st
         }
         if (std::ranges::contains(
                 seen.vpcs, gateway.attachedTo, &Vpc::id)) { // else somebody has use for it
-            co_return Move {Text::tr("%1 to be detached").arg(gateway.id.text),
+            co_return Move {
+                Text::tr("waiting for the internet gateway %1 to be detached").arg(gateway.id.text),
                 [=] { return detachGateway(client, gateway.id, gateway.attachedTo, stop); }};
         }
     }

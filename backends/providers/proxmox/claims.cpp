@@ -28,12 +28,12 @@ Async<Attempt> writeOnce(ProxmoxPointer cluster, ClaimOrder order, std::stop_tok
         co_return Attempt {vm.error()};
     }
     if (!*vm) {
-        co_return Attempt {
-            Error {ErrorCode::NotFound,
-                QCoreApplication::translate("castello::VmSteps", "VM %1 is gone; plan again")
-                    .arg(order.vm.id),
-                {},
-                {}},
+        co_return Attempt {Error {ErrorCode::NotFound,
+                               QCoreApplication::translate(
+                                   "castello::VmSteps", "VM %1 no longer exists; plan again")
+                                   .arg(order.vm.id),
+                               {},
+                               {}},
             true};
     }
     ObservedVm seen = **vm;
@@ -78,8 +78,8 @@ Async<void> writeClaim(ProxmoxPointer cluster, ClaimOrder order, std::stop_token
         }
         if (isLockTimeout(error) && cluster->clock->now() < end) {
             if (order.notes != nullptr) {
-                order.notes->report(QCoreApplication::translate(
-                    "castello::StepAttempts", "a lock of Proxmox that something else holds"));
+                order.notes->report(QCoreApplication::translate("castello::StepAttempts",
+                    "waiting for a Proxmox lock held by another operation"));
             }
             CASTELLO_CO_CHECK(cluster->clock->sleepFor(kLockPause, stop));
             --attempt;

@@ -81,9 +81,9 @@ Async<bool> awaitCreation(ProxmoxPointer cluster, HostRef host, int vmid, std::s
 QString describeHidden(const proxmox::VmPlaceFact &place)
 {
     return QCoreApplication::translate("castello::Engine",
-        "an interrupted run was to make VM %1 on %2, and there is one that the token may not see. "
-        "If it is locked it is a remnant: have an administrator run qm unlock %1 and qm destroy %1 "
-        "there")
+        "an interrupted run was creating VM %1 on %2, and a VM with that VMID exists but the token "
+        "cannot see it. If the VM is locked, it is a leftover of that run: ask an administrator to "
+        "run qm unlock %1 and qm destroy %1 on that host")
         .arg(place.vmid)
         .arg(place.host.toString());
 }

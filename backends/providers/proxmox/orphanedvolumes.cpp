@@ -51,9 +51,9 @@ Async<QStringList> findLeftVolumes(
 
 QString adviceOnLeftVolumes()
 {
-    return Text::tr("If another cluster uses the same storage, or the host was set up anew, disks "
-                    "with this VMID may be somebody else's. Remove them by hand only if no cluster "
-                    "on that storage has a VM with this VMID and nobody needs what is on them.");
+    return Text::tr("If another cluster uses the same storage, or the host was reinstalled, disks "
+                    "with this VMID may belong to another VM. Remove them by hand only if no "
+                    "cluster on that storage has a VM with this VMID and nobody needs their data.");
 }
 
 Async<Leftovers> findLeftovers(ProxmoxPointer cluster, Plan done, std::stop_token stop)
@@ -69,7 +69,7 @@ Async<Leftovers> findLeftovers(ProxmoxPointer cluster, Plan done, std::stop_toke
         const proxmox::DestroyFact gone {{*step.host, vmidOf(step)}, step.storages};
         CASTELLO_CO_TRY(volumes, findLeftVolumes(cluster, gone, stop));
         for (const QString &volume : std::as_const(volumes)) {
-            left.things.append(Text::tr("%1 on %2").arg(volume, step.host->toString()));
+            left.things.append(Text::tr("volume %1 on %2").arg(volume, step.host->toString()));
         }
         if (!listed) {
             CASTELLO_CO_TRY(vms, cluster->client->listVms(stop));

@@ -62,7 +62,8 @@ Async<StepResult> performStep(
     const StepFunction function = functionOf(order.kind);
     if (function == nullptr) {
         co_return failure(ErrorCode::Unexpected,
-            QCoreApplication::translate("castello::VmSteps", "%1 is nothing that Proxmox VE does")
+            QCoreApplication::translate(
+                "castello::VmSteps", "%1 is not an operation that Proxmox VE supports")
                 .arg(title(order)));
     }
     CASTELLO_CO_TRY(words, attemptStep(function, cluster, order, notes, stop));
@@ -84,7 +85,7 @@ ObservedVm hiddenVm(const Step &step)
     ObservedVm vm;
     vm.host = *step.host;
     vm.id = step.vm;
-    vm.name = QCoreApplication::translate("castello::Engine", "a VM that the token may not see");
+    vm.name = QCoreApplication::translate("castello::Engine", "a VM that the token cannot see");
     return vm;
 }
 
@@ -219,8 +220,8 @@ Async<QList<EndedTask>> ProxmoxProvider::endedTasks(
 
 QString ProxmoxProvider::adviceOnUnseenVm() const
 {
-    return QCoreApplication::translate(
-        "castello::Adoption", "put it into the pool %1 in Proxmox, where the castle's machines are")
+    return QCoreApplication::translate("castello::Adoption",
+        "add the VM to the Proxmox pool %1, which contains the castle's machines")
         .arg(m_cluster->settings.pool);
 }
 

@@ -47,12 +47,12 @@ Async<QString> explainRemains(
     if (isHidden || isLocked) {
         error.message += QLatin1Char(' ')
             + Text::tr(
-                "There is a VM %1 on %2, %3. Unless its task still runs it is a remnant: have "
-                "an administrator run qm unlock %1 and qm destroy %1 there.")
+                "There is a VM %1 on %2, %3. Unless its task is still running, it is a leftover: "
+                "ask an administrator to run qm unlock %1 and qm destroy %1 on that host.")
                   .arg(step.vm)
                   .arg(step.host->host,
-                      isHidden ? Text::tr("which the token may not see")
-                               : Text::tr("locked (%1)").arg((*vm)->lock));
+                      isHidden ? Text::tr("which the token cannot see")
+                               : Text::tr("locked by Proxmox (%1)").arg((*vm)->lock));
     }
     co_return std::unexpected(std::move(error));
 }
@@ -64,8 +64,8 @@ Async<QString> describeLock(ProxmoxPointer cluster, StepOrder step, std::stop_to
         = (co_await cluster->client->runningTasks(hosts, stop)).value_or(QList<ObservedTask>());
     const auto holder = std::ranges::find(tasks, step.vm, &ObservedTask::subject);
     co_return holder == tasks.cend() || step.vm.isEmpty()
-        ? Text::tr("a lock of Proxmox that something else holds")
-        : Text::tr("a lock of Proxmox, held by a task that %1", "%1: shuts VM 420 down")
+        ? Text::tr("waiting for a Proxmox lock held by another operation")
+        : Text::tr("waiting for a Proxmox lock held by a task that %1", "%1: shuts VM 420 down")
               .arg(holder->text);
 }
 
@@ -111,7 +111,7 @@ Async<QString> attemptStep(StepFunction function,
             CASTELLO_CO_TRY(lock, describeLock(cluster, step, stop));
             context->report(lock);
         } else {
-            context->report(Text::tr("another look at VM %1").arg(step.vm));
+            context->report(Text::tr("waiting to check VM %1 again").arg(step.vm));
         }
         CASTELLO_CO_CHECK(cluster->clock->sleepFor(pauseAfter(attempt, step), stop));
     }

@@ -33,9 +33,9 @@ std::optional<VmPlaceNow> placeIn(const ProxmoxInventory &inventory, int vmid)
 Error tooLongOnItsWay(const VmRef &vm)
 {
     return {ErrorCode::Conflict,
-        Text::tr("VM %1 is still on its way to another host; run again when it has arrived. If "
-                 "Proxmox shows no such task, the migration was broken off: have an administrator "
-                 "run qm unlock %1 on %2.")
+        Text::tr("VM %1 is still migrating to another host; run again when the migration has "
+                 "finished. If Proxmox shows no migration task, the migration was interrupted: ask "
+                 "an administrator to run qm unlock %1 on %2.")
             .arg(vm.id, vm.host.host),
         {},
         {}};
@@ -44,9 +44,9 @@ Error tooLongOnItsWay(const VmRef &vm)
 Error hostIsCutOff(const VmRef &vm, const Error &error)
 {
     return {ErrorCode::Unreachable,
-        Text::tr("%1 does not answer the other hosts of its Proxmox cluster, so that nothing can "
-                 "be done to VM %2 there, which may run on. See that the host is up and reaches "
-                 "the others, then run again.")
+        Text::tr("%1 does not respond to the other hosts of its Proxmox cluster, so Castello "
+                 "cannot manage VM %2 on it. The VM may still be running. Check that the host is "
+                 "up and can reach the other hosts, then run again.")
             .arg(vm.host.host, vm.id),
         error.toString(),
         {}};
@@ -111,7 +111,7 @@ bool isOnItsWay(const ObservedVm &vm)
 Error onItsWay(int vmid)
 {
     return {ErrorCode::Conflict,
-        Text::tr("VM %1 is on its way to another host").arg(vmid),
+        Text::tr("VM %1 is migrating to another host").arg(vmid),
         kMigrationWords,
         {}};
 }
@@ -154,7 +154,7 @@ Async<std::optional<HostRef>> goAfterVm(ProxmoxPointer cluster,
             co_return std::unexpected(tooLongOnItsWay({(*place)->host, vm.id}));
         }
         if (notes != nullptr) {
-            notes->report(Text::tr("VM %1 to arrive on another host").arg(vm.id));
+            notes->report(Text::tr("waiting for VM %1 to migrate to another host").arg(vm.id));
         }
         CASTELLO_CO_CHECK(cluster->clock->sleepFor(kLook.after(look), stop));
     }

@@ -129,7 +129,8 @@ Result<Beginning> age::beginFile(const QList<AgeRecipient> &recipients)
 {
     if (recipients.isEmpty()) {
         return failure(ErrorCode::InvalidInput,
-            Text::tr("there is nobody to encrypt to; name at least one age recipient"));
+            Text::tr("there is no recipient to encrypt for; specify at least one age recipient "
+                     "(public key)"));
     }
     const auto fileKey = newFileKey();
     if (!fileKey) {
@@ -160,8 +161,8 @@ Result<Secret> age::openHeader(const Header &header, const QList<AgeIdentity> &i
     };
     return findFileKey(header,
         unwrap,
-        Text::tr(
-            "none of the %n age identities opens the file; ask one of its recipients to add you",
+        Text::tr("none of the %n age identities can decrypt the file; ask one of its recipients to "
+                 "add you",
             nullptr,
             int(identities.size())));
 }
@@ -183,7 +184,8 @@ Result<QByteArray> encryptWithPassphrase(
     QByteArrayView plaintext, const Secret &passphrase, int workFactor)
 {
     if (passphrase.isEmpty()) {
-        return failure(ErrorCode::InvalidInput, Text::tr("the passphrase is empty; give one"));
+        return failure(
+            ErrorCode::InvalidInput, Text::tr("the passphrase is empty; enter a passphrase"));
     }
     const auto fileKey = newFileKey();
     const auto salt = randomBytes(kSaltBytes);
@@ -205,7 +207,7 @@ Result<Secret> decryptWithPassphrase(QByteArrayView file, const Secret &passphra
     return readFile(file, [&unwrap](const Header &header) {
         return findFileKey(header,
             unwrap,
-            Text::tr("the passphrase does not open the file; check it and try again"));
+            Text::tr("the passphrase does not decrypt the file; check it and try again"));
     });
 }
 

@@ -70,8 +70,7 @@ std::unexpected<Error> damaged(const char *part)
 {
     return failure(ErrorCode::InvalidInput,
         QCoreApplication::translate("castello::Age",
-            "the age file is damaged or was changed (%1); take an undamaged copy from Git or a "
-            "backup")
+            "the age file is damaged or was changed (%1); restore it from Git or a backup")
             .arg(QLatin1StringView(part)),
         QString::fromLatin1(part));
 }

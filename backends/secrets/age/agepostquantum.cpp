@@ -29,7 +29,7 @@ Result<KeyPtr> latticeKey(const char *part, QByteArrayView value)
         ERR_clear_error();
         return failure(ErrorCode::InvalidInput,
             Text::tr("post-quantum keys need OpenSSL 3.5 or later; use Castello's portable "
-                     "archive, which brings it"));
+                     "archive, which includes it"));
     }
     std::array parameters {OSSL_PARAM_construct_octet_string(
                                part, const_cast<char *>(value.data()), size_t(value.size())),

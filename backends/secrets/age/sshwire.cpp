@@ -34,8 +34,8 @@ struct SshReader
 std::unexpected<Error> noOpenSshKey()
 {
     return failure(ErrorCode::InvalidInput,
-        Text::tr("this is no whole private key in OpenSSH's form; “ssh-keygen -p -f FILE” writes "
-                 "that form"));
+        Text::tr("this is not a complete private key in OpenSSH format; convert it with "
+                 "“ssh-keygen -p -f FILE”"));
 }
 
 } // namespace
@@ -55,7 +55,7 @@ Result<SshPublicKey> readSshPublicKey(QByteArrayView wire)
         : key.name == "ssh-ed25519" && key.value.size() == kPointBytes;
     if (!isTaken || !reader.rest.isEmpty()) {
         return failure(ErrorCode::InvalidInput,
-            Text::tr("age does not take this SSH key; give a whole one of type ssh-ed25519, or "
+            Text::tr("age does not accept this SSH key; use a complete key of type ssh-ed25519, or "
                      "ssh-rsa with 2048 bits or more"));
     }
     return key;
@@ -76,8 +76,8 @@ Result<SshPrivateKey> readSshPrivateKey(QByteArrayView pem)
     }
     if (outer.string() != "none") {
         return failure(ErrorCode::InvalidInput,
-            Text::tr("the SSH key has a passphrase; give one without, or make an age identity with "
-                     "“castello identity new”"));
+            Text::tr("the SSH key has a passphrase; use a key without one, or create an age "
+                     "identity with “castello identity new”"));
     }
     outer.string(); // how a passphrase would be stretched
     outer.string();

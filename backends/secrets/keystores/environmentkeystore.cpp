@@ -17,8 +17,8 @@ namespace {
 std::unexpected<Error> readOnly(const QString &name)
 {
     return failure(ErrorCode::PermissionDenied,
-        Text::tr("secrets of the environment cannot be changed from here; set %1 where Castello is "
-                 "started")
+        Text::tr("Castello cannot change secrets that come from environment variables; set %1 "
+                 "before you start Castello")
             .arg(EnvironmentKeyStore::variableName(name)));
 }
 
@@ -61,7 +61,7 @@ QString EnvironmentKeyStore::remedy(const QString &name) const
 
 QString EnvironmentKeyStore::description() const
 {
-    return Text::tr("the environment");
+    return Text::tr("the process environment");
 }
 
 } // namespace castello

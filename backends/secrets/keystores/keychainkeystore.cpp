@@ -49,8 +49,8 @@ QString unusableKeychain()
         "passphrase file instead, choose it in the window's Settings or pass --keys file:PATH");
 #else
     return Text::tr("the system keychain cannot be used; log in to a desktop with a running "
-                    "keychain (gnome-keyring, KWallet), or keep the secrets in a passphrase file: "
-                    "in the window's Settings, or with --keys file:PATH");
+                    "keychain (gnome-keyring, KWallet). To use a passphrase file instead, choose "
+                    "it in the window's Settings or pass --keys file:PATH");
 #endif
 }
 
@@ -60,7 +60,7 @@ std::unexpected<Error> explain(QKeychain::Error error, const QString &words)
     case QKeychain::AccessDenied:
     case QKeychain::AccessDeniedByUser:
         return failure(ErrorCode::PermissionDenied,
-            Text::tr("the system keychain refused; unlock it and allow Castello to use it"),
+            Text::tr("the system keychain denied access; unlock it and allow Castello to use it"),
             words);
     default:
         return failure(ErrorCode::Unreachable, unusableKeychain(), words);
@@ -106,7 +106,7 @@ QCoro::Task<bool> isLocked()
 std::unexpected<Error> timeout()
 {
     return failure(ErrorCode::Timeout,
-        Text::tr("the system keychain did not answer within %n minute(s); unlock it and try again",
+        Text::tr("the system keychain did not respond within %n minute(s); unlock it and try again",
             nullptr,
             int(kPatience.count())));
 }

@@ -91,7 +91,8 @@ private:
         const auto entries = readYaml(text->reveal());
         if (!entries || !entries->isMapping()) {
             return failure(ErrorCode::InvalidInput,
-                Text::tr("%1 does not hold Castello's secrets; move it away to begin a new one")
+                Text::tr("%1 is not a Castello key store; move the file elsewhere, so that a new "
+                         "one can be created")
                     .arg(m_path));
         }
         return *entries;

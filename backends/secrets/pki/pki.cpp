@@ -244,7 +244,7 @@ Result<CertificateAndKey> issueCertificate(
     if (!signer) {
         return std::unexpected(Error(signer.error())
                 .within(QCoreApplication::translate(
-                    "castello::Pki", "read the certificate authority")));
+                    "castello::Pki", "reading the certificate authority (CA)")));
     }
     return create(profile, false, {signer->certificate.get(), signer->key.get()});
 }

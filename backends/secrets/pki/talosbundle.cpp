@@ -122,7 +122,7 @@ public:
     {
         QString found = optionalText(path);
         if (found.isEmpty()) {
-            fail(path, Text::tr("the text is missing"));
+            fail(path, Text::tr("this field has no value"));
         }
         return found;
     }
@@ -136,7 +136,7 @@ public:
         const auto forAddresses = QByteArray::fromBase64Encoding(
             latin, QByteArray::Base64UrlEncoding | QByteArray::AbortOnBase64DecodingErrors);
         if ((standard ? (*standard).size() : (*forAddresses).size()) != kKeyBytes) {
-            fail(path, Text::tr("this is not base64 of 32 bytes"));
+            fail(path, Text::tr("the value is not 32 bytes encoded in base64"));
         }
         return value;
     }
@@ -156,7 +156,7 @@ public:
         const auto decoded = QByteArray::fromBase64Encoding(
             text(path).toLatin1(), QByteArray::AbortOnBase64DecodingErrors);
         if (!decoded) {
-            fail(path, Text::tr("this is not base64"));
+            fail(path, Text::tr("the value is not valid base64"));
         }
         return decoded.decoded;
     }
@@ -221,7 +221,7 @@ Result<SecretsBundle> createSecretsBundle(const QDateTime &now)
         && take(createAuthority(os), bundle.os, error)
         && take(createPrivateKey(KeyType::Rsa4096), bundle.serviceAccountKey, error);
     if (!isMade) {
-        return std::unexpected(std::move(error).within(Text::tr("make the Talos secrets")));
+        return std::unexpected(std::move(error).within(Text::tr("creating the Talos secrets")));
     }
     return bundle;
 }

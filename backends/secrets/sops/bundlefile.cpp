@@ -30,8 +30,8 @@ Result<SecretsBundle> readBundleFile(const QString &path, const QList<AgeIdentit
     }
     if (!*document) {
         return failure(ErrorCode::NotFound,
-            Text::tr(
-                "there is no Talos secrets bundle at %1; deploy makes one, or take it from Git")
+            Text::tr("there is no Talos secrets bundle at %1; run a deploy to create one, or "
+                     "restore it from Git")
                 .arg(path));
     }
     return secretsFromYaml(**document).transform_error([&path](Error error) {
@@ -61,9 +61,8 @@ Result<EnsuredBundle> ensureBundleFile(const QString &path,
     }
     if (!isOperator(identities, operators)) {
         return failure(ErrorCode::InvalidInput,
-            Text::tr(
-                "the secrets would be encrypted to operators of whom none is you; add your age "
-                "recipient to secrets.operators of the castle"));
+            Text::tr("you are not one of the operators that the secrets would be encrypted for; "
+                     "add your age recipient to secrets.operators in the castle file"));
     }
     auto bundle = createSecretsBundle(now);
     if (!bundle) {

@@ -70,8 +70,8 @@ Result<Secret> unwrapDataKey(const Metadata &metadata, const QList<AgeIdentity> 
     return failure(ErrorCode::PermissionDenied,
         metadata.age.isEmpty()
             ? Text::tr("the file has no age recipient; add one with sops updatekeys")
-            : Text::tr("none of your age identities opens the file; give the identity of one of "
-                       "its recipients: %1")
+            : Text::tr("none of your age identities can decrypt the file; provide the identity of "
+                       "one of its recipients: %1")
                   .arg(names(metadata.age).join(u", "_s)));
 }
 
@@ -80,9 +80,8 @@ Result<void> verifyMac(const OpenFile &file, const QByteArray &expected)
     const auto mac
         = decryptScalar(file.metadata.mac, file.dataKey, file.metadata.lastModified.toUtf8());
     if (!mac || !(mac->bytes == Secret(expected))) {
-        return refusal(
-            Text::tr("the file was changed after it was encrypted: its MAC does not fit; "
-                     "take it from Git again, or edit it with sops"));
+        return refusal(Text::tr("the file was changed after it was encrypted: its MAC does not "
+                                "match; restore it from Git, or edit it with sops"));
     }
     return {};
 }
@@ -142,10 +141,11 @@ Result<void> checkWritable(const YamlValue &document, const SopsRules &rules)
 {
     if (!document.isMapping() || document.find(kMetadataKey)) {
         return refusal(
-            Text::tr("only a mapping without a key “sops” can be encrypted; rename that key"));
+            Text::tr("SOPS can only encrypt a YAML mapping without a key “sops”; rename that key"));
     }
     if (rules.recipients.isEmpty()) {
-        return refusal(Text::tr("there is nobody to encrypt to; name at least one age recipient"));
+        return refusal(Text::tr("there is no recipient to encrypt for; specify at least one age "
+                                "recipient (public key)"));
     }
     return {};
 }
@@ -272,8 +272,8 @@ Result<QByteArray> updateSops(QByteArrayView previous,
         return std::unexpected(open.error());
     }
     if (open->metadata.hasOtherKeys) {
-        return refusal(Text::tr(
-            "the file has keys that are not age keys, which would be lost; edit it with sops"));
+        return refusal(Text::tr("the SOPS file is also encrypted for keys that are not age keys, "
+                                "which would lose access; edit it with sops"));
     }
     const QStringList before = names(open->metadata.age);
     const QStringList after = names(rules.recipients);

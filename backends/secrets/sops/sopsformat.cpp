@@ -117,7 +117,8 @@ Result<QByteArray> writeDotenv(const YamlValue &document)
             lines += dotenvLine(entry.key, entry.value);
         } else {
             return failure(ErrorCode::InvalidInput,
-                Text::tr("“%1” is no line of an environment file; write it as one value")
+                Text::tr("“%1” cannot be written as a line of an environment file; give it a "
+                         "single value")
                     .arg(entry.key));
         }
     }

@@ -29,8 +29,7 @@ Result<Scalar> integer(const QString &text)
         : digits.startsWith("0x"_L1)                 ? digits.sliced(2).toLongLong(&ok, 16)
                                                      : digits.toLongLong(&ok, 10);
     if (!ok) {
-        return refusal(
-            Text::tr("a whole number has more than 64 bits; write it as a text in quotes"));
+        return refusal(Text::tr("an integer has more than 64 bits; write it as a quoted string"));
     }
     return Scalar {Secret(QByteArray::number(number)), "int"_ba};
 }
@@ -40,8 +39,7 @@ Result<Scalar> floatingPoint(const QString &text)
     bool ok = false;
     const double number = text.toDouble(&ok);
     if (!ok || !std::isfinite(number)) {
-        return refusal(
-            Text::tr("a number is infinite or none at all; write it as a text in quotes"));
+        return refusal(Text::tr("a number is infinite or NaN; write it as a quoted string"));
     }
     return Scalar {
         Secret(QByteArray::number(number, 'f', QLocale::FloatingPointShortest)), "float"_ba};
@@ -84,7 +82,8 @@ Result<YamlValue> fromScalar(const Scalar &scalar)
             YamlValue::Kind::Float, text.contains(u'.') ? text : text + ".0"_L1);
     }
     if (text.toUtf8() != scalar.bytes.reveal()) {
-        return refusal(Text::tr("a value is not text; decrypt the file with sops itself"));
+        return refusal(
+            Text::tr("a value in the SOPS file is not text; decrypt the file with sops itself"));
     }
     return YamlValue(text);
 }
@@ -115,7 +114,7 @@ Result<Scalar> decryptScalar(const QString &text, const Secret &dataKey, QByteAr
     const auto tag = decodeBase64(match.captured(3));
     if (!match.hasMatch() || !data || !vector || !tag || vector->isEmpty()
         || tag->size() != kTagBytes) {
-        return refusal(Text::tr("it is not a value that SOPS encrypted"));
+        return refusal(Text::tr("the value was not encrypted by SOPS"));
     }
     return unseal({EVP_aes_256_gcm(), dataKey.reveal(), *vector, associated}, *data + *tag)
         .transform(

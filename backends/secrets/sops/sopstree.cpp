@@ -27,7 +27,8 @@ Result<YamlValue> mapScalars(
     if (value.isScalar()) {
         return function(value, path).transform_error([&path](Error error) {
             return std::move(error).within(
-                QCoreApplication::translate("castello::Sops", "value at %1").arg(path.join(u'.')));
+                QCoreApplication::translate("castello::Sops", "the value of the field %1")
+                    .arg(path.join(u'.')));
         });
     }
     auto mapped = value.isMapping() ? YamlValue::mapping() : YamlValue::sequence();

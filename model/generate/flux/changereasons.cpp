@@ -66,42 +66,44 @@ QStringList reasonsOfChanges(const Castle &castle,
         }
     };
     tell(comes("yaml-language-server"),
-        Text::tr("manifests get comments that lead editors to their schemas"));
+        Text::tr("manifests get comments that tell editors which schema to use"));
     tell(goes("*.md"),
         Text::tr(".sourceignore no longer hides Markdown files from a configMapGenerator"));
     tell(before.contains(appsFile(castle)) && !before.contains(kRenovateFile)
             && after.contains(kRenovateFile),
-        Text::tr("%1 is for Renovate, should you let it in; versions that it raises are taken "
-                 "over into the castle")
+        Text::tr("%1 configures Renovate, if you choose to use it; versions that Renovate updates "
+                 "are copied into the castle file")
             .arg(kRenovateFile));
     tell(comes("# Components:"),
-        Text::tr("gotk-components.yaml names its controllers, so that Renovate keeps them all"));
+        Text::tr("gotk-components.yaml now lists Flux's controllers, so that Renovate keeps all of "
+                 "them when it updates Flux"));
     tell(!fileThatPrunesClaims(castle, before).isEmpty()
             && after.value(appsFile(castle)).contains(kClaims),
-        Text::tr("your own apps wait for storage and ingress only, and Flux no longer prunes their "
-                 "claims, namespaces and definitions: delete those with kubectl"));
+        Text::tr("your own apps now wait only for storage and ingress, and Flux no longer prunes "
+                 "their PVCs, namespaces and CRDs: delete those with kubectl"));
     tell(goes("interval: 24h"),
         Text::tr("chart indexes are read every hour, so that new versions are found"));
-    tell(goes("jobEnabled: false"), Text::tr("Longhorn checks an upgrade before it begins"));
+    tell(goes("jobEnabled: false"), Text::tr("Longhorn now runs its checks before an upgrade"));
     tell(comes("storageReservedPercentageForDefaultDisk"),
         Text::tr("Longhorn reserves 10 % of new disks instead of 30 %, and fills disks to 90 %"));
     tell(comes("offlineReplicaRebuilding"),
         Text::tr("Longhorn also rebuilds the replicas of detached volumes"));
     tell(comes(kCastleLabel.data()),
-        Text::tr("new backups are labelled with the castle's id, so that a restore does not take "
-                 "those of another castle"));
+        Text::tr("new backups are labelled with the castle ID, so that a restore does not use the "
+                 "backups of another castle"));
     tell(comes("waitStrategy"),
-        Text::tr("releases are ready only once their LoadBalancer addresses are assigned"));
+        Text::tr("Helm releases are ready only once their LoadBalancer addresses are assigned"));
     tell(goes("permanent: true"),
-        Text::tr("Traefik is rolled out anew: it redirects to HTTPS only with cert-manager, and "
-                 "permanently only with production certificates"));
-    tell(comes("dns01RecursiveNameservers"),
-        Text::tr("cert-manager is rolled out anew: it checks DNS challenges at public resolvers, "
-                 "not at your router"));
-    tell(comes("- SYSLOG"),
         Text::tr(
-            "Cilium's agents are rolled out once: they get SYSLOG, also in the control planes' "
-            "configs, and a source that spares new clusters such a restart"));
+            "Traefik's pods are restarted: Traefik now redirects to HTTPS only if cert-manager is "
+            "installed, and the redirect is permanent only with production certificates"));
+    tell(comes("dns01RecursiveNameservers"),
+        Text::tr("cert-manager's pods are restarted: cert-manager now checks DNS challenges with "
+                 "public resolvers instead of your router"));
+    tell(comes("- SYSLOG"),
+        Text::tr("Cilium's agents are restarted once: they get the SYSLOG capability (also in the "
+                 "control planes' configs) and a chart source that avoids this restart on new "
+                 "clusters"));
     return reasons;
 }
 

@@ -141,7 +141,7 @@ std::unexpected<Error> withoutVersion(const QString &chart, const QString &key)
 {
     return failure(ErrorCode::InvalidInput,
         QCoreApplication::translate(
-            "castello::Flux", "The castle has %1 but locks no version of it; set %2.")
+            "castello::Flux", "The castle uses %1 but does not pin its version; set %2.")
             .arg(chart, key));
 }
 

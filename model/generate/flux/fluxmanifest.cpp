@@ -22,7 +22,8 @@ Result<QByteArray> fluxManifestFile(const QString &version, const QByteArray &in
     if (!isFlux) {
         return failure(ErrorCode::InvalidInput,
             QCoreApplication::translate("castello::Flux",
-                "what was fetched as Flux %1 is something else; see that no proxy stands between")
+                "the file downloaded for Flux %1 is not a Flux manifest; check that no proxy "
+                "changes the download")
                 .arg(version));
     }
     QByteArray file = "---\n";

@@ -167,8 +167,7 @@ Result<void> checkRemote(const QString &remote)
     }
     return failure(ErrorCode::InvalidInput,
         QCoreApplication::translate("castello::Flux",
-            "Flux cannot read from “%1”; write gitops.workloads.remote as "
-            "ssh://git@HOST/OWNER/NAME "
+            "Flux cannot read from “%1”; set gitops.workloads.remote to ssh://git@HOST/OWNER/NAME "
             "or https://….")
             .arg(remote));
 }

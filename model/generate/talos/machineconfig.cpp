@@ -26,15 +26,15 @@ Result<void> checkVersions(const Versions &versions, const TalosContract &contra
     if (!contract.isUnderstoodBy(versions.talos)) {
         return failure(ErrorCode::InvalidInput,
             QCoreApplication::translate("castello::Talos",
-                "Talos %1 does not understand configs of contract %2; change versions.talos or "
-                "versions.contract.")
+                "Talos %1 does not support machine configs of version contract %2; change "
+                "versions.talos or versions.contract.")
                 .arg(versions.talos, contract.name()));
     }
     const auto range = kubernetesOf(minorVersion(versions.talos).value_or(0));
     if (!range || !range->contains(minorVersion(versions.kubernetes).value_or(0))) {
         return failure(ErrorCode::InvalidInput,
             QCoreApplication::translate("castello::Talos",
-                "Talos %1 does not run Kubernetes %2; change versions.kubernetes.")
+                "Talos %1 does not support Kubernetes %2; change versions.kubernetes.")
                 .arg(versions.talos, versions.kubernetes));
     }
     return {};

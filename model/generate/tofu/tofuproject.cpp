@@ -183,13 +183,13 @@ QString obstacleToTofu(const Castle &castle)
         return contract.error().message;
     }
     if (contract->hasKubernetesDocuments()) {
-        return Text::tr("OpenTofu's Talos provider 0.11 makes configs up to contract v1.13, and "
-                        "this castle has %1")
+        return Text::tr("OpenTofu's Talos provider 0.11 supports machine configs only up to "
+                        "contract v1.13, but this castle uses %1")
             .arg(contract->name());
     }
     for (const ProviderKind *kind : kindsOf(castle)) {
         if (kind->addToTofu == nullptr) {
-            return Text::tr("Castello writes no OpenTofu project for %1").arg(kind->title);
+            return Text::tr("Castello cannot generate an OpenTofu project for %1").arg(kind->title);
         }
     }
     return {};
@@ -237,7 +237,7 @@ Result<QList<GeneratedFile>> generateTofu(const TofuInput &input)
         {u".gitignore"_s, tofuText(u"gitignore"_s)},
         {u"README.md"_s, tofuReadme(castle)},
         {kTofuVariablesFile,
-            "# A castle of Castello. variables.tf says what each value is for.\n\n"
+            "# The values from the castle file. variables.tf describes each of them.\n\n"
                 + hclVariables(project.variables)},
     };
     if (!makers.entries().isEmpty()) {

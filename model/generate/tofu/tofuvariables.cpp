@@ -15,25 +15,25 @@ using namespace Qt::StringLiterals;
 namespace {
 
 constexpr auto kOmissions = std::to_array<TofuOmission>({
-    {"metadata.protected", "`prevent_destroy` of the VMs, which takes no variable"},
-    {"metadata.lifetime", "nowhere: OpenTofu destroys nothing by the clock"},
+    {"metadata.protected", "`prevent_destroy` of the VMs, which cannot be set by a variable"},
+    {"metadata.lifetime", "not exported: OpenTofu does not destroy resources when they expire"},
     {"versions.cilium", "`talos/cilium.yaml`"},
     {"versions.flux versions.longhorn versions.metallb versions.traefik versions.certManager "
      "versions.metricsServer versions.monitoring versions.gatewayApi versions.snapshotController "
      "components apps charts sources.charts sources.fluxReleases",
-        "the workloads repository. Machines have of it `longhorn` in their groups, and the "
-        "extensions of `talos/schematic.yaml`"},
+        "the workloads repository. The parts that affect machines are `longhorn` in their groups "
+        "and the extensions in `talos/schematic.yaml`"},
     {"cluster.extensions cluster.kernelArgs groups.*.extensions groups.*.kernelArgs",
-        "`talos/schematic.yaml` and `talos/schematics/`. Running machines get a new schematic by "
+        "`talos/schematic.yaml` and `talos/schematics/`. Running machines get a new schematic with "
         "`talosctl upgrade`"},
-    {"gitops", "nowhere: Git and Flux are left alone"},
-    {"cluster.etcdSnapshotInterval", "nowhere: take them with `talosctl etcd snapshot`"},
-    {"networks.*.dhcpRange", "nowhere: keep the groups' addresses out of it"},
-    {"providers.*.credentials", "the environment"},
+    {"gitops", "not exported: OpenTofu does not manage Git or Flux"},
+    {"cluster.etcdSnapshotInterval", "not exported: take snapshots with `talosctl etcd snapshot`"},
+    {"networks.*.dhcpRange", "not exported: keep the groups' addresses outside this range"},
+    {"providers.*.credentials", "environment variables"},
     {"providers.*.authority providers.*.fingerprint", "see Certificates"},
-    {"groups.*.instanceType", "nowhere: it is for AWS"},
-    {"providers.*.hosts", "nowhere: groups name those that are used"},
-    {"providers.*.imageTransfer", "nowhere: the hosts fetch the image"},
+    {"groups.*.instanceType", "not exported: it applies only to AWS"},
+    {"providers.*.hosts", "not exported: each group lists the hosts that it uses"},
+    {"providers.*.imageTransfer", "not exported: the hosts download the image"},
     {"secrets", "`talos/secrets.sops.yaml`, encrypted for the operators"},
     {"sources.credentials", "`talos/registries.sops.yaml`"},
 });

@@ -25,7 +25,7 @@ void keepWithin(T &value,
         report.add({ImportNote::Kind::LeftOut,
             machine.place,
             what,
-            ImportText::tr("a castle has %1 to %2").arg(least).arg(most),
+            ImportText::tr("the value must be between %1 and %2").arg(least).arg(most),
             QString::number(value)});
         value = 0;
     }
@@ -50,7 +50,7 @@ void correctNumbers(FoundMachine &machine, ImportReport &report)
         report.add({ImportNote::Kind::LeftOut,
             machine.place,
             u"host"_s,
-            ImportText::tr("is no name of a host"),
+            ImportText::tr("not a valid host name"),
             machine.host});
         machine.host.clear();
     }
@@ -118,8 +118,11 @@ void recordMachines(Assembly &assembly)
             report.add({ImportNote::Kind::Assumed,
                 {},
                 machine.groupKey + u".role"_s,
-                found.likelyRole ? ImportText::tr("no file says it; names speak for it")
-                                 : ImportText::tr("no file says it, nor does a name; look at it"),
+                found.likelyRole
+                    ? ImportText::tr("no file specifies the machine's role (control plane or "
+                                     "worker); it was guessed from the names")
+                    : ImportText::tr("no file or name indicates the machine's role (control plane "
+                                     "or worker); check that the assumed role is correct"),
                 {},
                 machine.role == MachineRole::ControlPlane ? u"controlplane"_s : u"worker"_s});
         }
@@ -127,8 +130,8 @@ void recordMachines(Assembly &assembly)
             report.add({ImportNote::Kind::Assumed,
                 {},
                 machine.groupKey + u".addresses"_s,
-                ImportText::tr("a DHCP server lent them, and they are static now; keep it from "
-                               "giving them to others")});
+                ImportText::tr("these addresses came from DHCP and are now static; make sure that "
+                               "the DHCP server does not assign them to other devices")});
         }
     }
 }
@@ -156,8 +159,10 @@ void Assembly::record(
         found.report.add({ImportNote::Kind::Read,
             told.place,
             subject,
-            told.wasEncrypted ? ImportText::tr("was encrypted, and stands in the castle in clear")
-                              : QString(),
+            told.wasEncrypted
+                ? ImportText::tr(
+                      "this value was encrypted, and is now in plaintext in the castle file")
+                : QString(),
             told.text,
             after});
     } else if (!whyAssumed.isEmpty()) {

@@ -296,8 +296,8 @@ private:
         if (at(most).vmid > 0 && (first == 0 || !isFree)) {
             m_assembly.found.report.leaveOut(at(most).place,
                 group.key + u".vmids"_s,
-                ImportText::tr("the VMIDs of a group follow its addresses; a VM that is adopted "
-                               "keeps its own"));
+                ImportText::tr("the VMIDs of a group are assigned in the order of its addresses; "
+                               "an adopted VM keeps its VMID"));
         }
         if (const auto start = addressBefore(at(places.first()), places.firstKey() - 1)) {
             const IpAddress last = start->advanced(quint64(group.count - 1));
@@ -312,8 +312,9 @@ private:
         const auto tell = [&](auto member, const QString &key, const QString &value) {
             if (std::ranges::any_of(
                     places, [&](qsizetype i) { return at(i).*member == FoundMachine().*member; })) {
-                m_assembly.assume(
-                    group.key + u'.' + key, value, ImportText::tr("no file tells it"));
+                m_assembly.assume(group.key + u'.' + key,
+                    value,
+                    ImportText::tr("not specified in the imported files"));
             }
         };
         tell(&FoundMachine::host, u"hosts"_s, group.hosts.first().toString());

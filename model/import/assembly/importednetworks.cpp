@@ -88,8 +88,10 @@ void takeFromMachine(Assembly &assembly, const QString &key, const FoundMachine 
                                                            : ImportNote::Kind::LeftOut,
                   machine.place,
                   u"networks.%1.%2"_s.arg(key, name),
-                  present.isEmpty() ? QString()
-                                    : ImportText::tr("the machines of a network share this value"),
+                  present.isEmpty()
+                      ? QString()
+                      : ImportText::tr(
+                            "all machines in a network must use the same value for this setting"),
                   own,
                   present.isEmpty() ? own : present});
               if (present.isEmpty()) {
@@ -125,7 +127,7 @@ void assumeGateway(Assembly &assembly, const QString &key)
         network.gateway = first;
         assembly.assume(u"networks.%1.gateway"_s.arg(key),
             first.toString(),
-            ImportText::tr("no file tells it"));
+            ImportText::tr("not specified in the imported files"));
     }
 }
 
@@ -136,7 +138,8 @@ void tellOfSmallerMtu(Assembly &assembly)
         if (mtu && assembly.machines.at(i).mtu == 0) {
             assembly.assume(u"networks.%1.mtu"_s.arg(assembly.networks.at(i)),
                 QString::number(*mtu),
-                ImportText::tr("some machines have it, and all get it"));
+                ImportText::tr("only some machines had this MTU; it now applies to all machines in "
+                               "the network"));
         }
     }
 }
@@ -168,8 +171,8 @@ void takeEndpoint(Assembly &assembly)
         endpoint.vip = address;
         assembly.assume(u"cluster.endpoint.vip"_s,
             host,
-            ImportText::tr("no machine has this address; where a load balancer has it, set "
-                           "loadBalancer instead"));
+            ImportText::tr("no machine has this address, so it is treated as a virtual IP (VIP); "
+                           "if it belongs to a load balancer, set loadBalancer instead"));
     }
 }
 
@@ -181,22 +184,27 @@ void recordEndpoint(Assembly &assembly)
     const QString told = assembly.found.told(Fact::Endpoint).text;
     if (told.isEmpty() || host == made) {
         const bool hasVip = !assembly.found.told(Fact::Vip).text.isEmpty();
-        assembly.record(
-            Fact::Endpoint, subject, made, hasVip ? QString() : ImportText::tr("no file tells it"));
+        assembly.record(Fact::Endpoint,
+            subject,
+            made,
+            hasVip ? QString() : ImportText::tr("not specified in the imported files"));
     } else {
         assembly.replace(Fact::Endpoint,
             subject,
             made,
-            host.isEmpty() ? ImportText::tr("is no address of a Kubernetes API")
+            host.isEmpty() ? ImportText::tr("not a valid Kubernetes API address")
                 : assembly.found.told(Fact::Vip).text.isEmpty()
-                ? ImportText::tr("is one machine's own address, and gone with it; the castle has "
-                                 "one for all control planes")
-                : ImportText::tr("the castle's endpoint is the virtual address; this one stays in "
-                                 "the certificates"));
+                ? ImportText::tr("the imported cluster endpoint is the address of one machine and "
+                                 "is unreachable when that machine fails; the castle uses one "
+                                 "endpoint for all control planes")
+                : ImportText::tr("the castle uses the virtual IP (VIP) as its endpoint; the old "
+                                 "endpoint stays in the certificates"));
     }
     if (QUrl(told).port(6443) != 6443) {
-        assembly.replace(
-            Fact::Endpoint, subject, made, ImportText::tr("the API of a castle has port 6443"));
+        assembly.replace(Fact::Endpoint,
+            subject,
+            made,
+            ImportText::tr("Castello always uses port 6443 for the Kubernetes API"));
     }
 }
 
@@ -226,7 +234,7 @@ void settleNetworks(Assembly &assembly)
               assumed.append(addNetworkOf(castle, cidr));
               assembly.assume(u"networks.%1.cidr"_s.arg(assumed.last()),
                   cidr.toString(),
-                  ImportText::tr("no file tells its size"));
+                  ImportText::tr("no file specifies the prefix length of this network"));
           };
     for (const FoundMachine &machine : std::as_const(assembly.machines)) {
         if (machine.address && networkAround(castle, *machine.address).isEmpty()) {
@@ -239,7 +247,7 @@ void settleNetworks(Assembly &assembly)
         const QString key = addNetwork(castle);
         assembly.assume(u"networks."_s + key,
             castle.networks.value(key).cidr.toString(),
-            ImportText::tr("no file tells it"));
+            ImportText::tr("not specified in the imported files"));
     }
     for (const FoundMachine &machine : std::as_const(assembly.machines)) {
         assembly.networks.append(
@@ -253,7 +261,7 @@ void settleNetworks(Assembly &assembly)
         if (!network.gateway) {
             assembly.assume(u"networks.%1.gateway"_s.arg(key),
                 {},
-                ImportText::tr("no gateway is known; write the address of your router"));
+                ImportText::tr("no gateway was found; set it to the address of your router"));
         }
     }
     tellOfSmallerMtu(assembly);
@@ -265,14 +273,15 @@ void settleEndpoint(Assembly &assembly)
     takeEndpoint(assembly);
     if (QString &url = proxmoxOf(castle.providers.first()).url; url.isEmpty()) {
         url = usualProvider(castle).url;
-        assembly.assume(u"providers.home.url"_s, url, ImportText::tr("no file tells it"));
+        assembly.assume(
+            u"providers.home.url"_s, url, ImportText::tr("not specified in the imported files"));
     }
     for (Group &group : castle.groups) {
         const QString network = castle.networks.firstKey();
         if (group.addresses.isEmpty() && connect(castle, group, network)) {
             assembly.assume(group.key + u".addresses"_s,
                 group.addresses.value(network).toString(),
-                ImportText::tr("no file tells a static one"));
+                ImportText::tr("no file specifies a static address"));
         }
     }
     if (castle.cluster.endpoint == Endpoint()) {

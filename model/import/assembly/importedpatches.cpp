@@ -66,8 +66,10 @@ void settleContract(Assembly &assembly, const QList<Machine> &machines)
     assembly.assume(u"versions.contract"_s,
         contract,
         distances.isEmpty()
-            ? ImportText::tr("the newest that has the settings where these files have them")
-            : ImportText::tr("the configs are most like it"));
+            ? ImportText::tr("the newest version contract (the Talos version of the config format) "
+                             "that matches these files")
+            : ImportText::tr("the version contract (the Talos version of the config format) that "
+                             "best matches the machine configs"));
 }
 
 /// The name by which clients know the API stays good for the certificates.

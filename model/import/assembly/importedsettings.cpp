@@ -19,7 +19,7 @@ namespace {
 
 QString noFileTells()
 {
-    return ImportText::tr("no file tells it");
+    return ImportText::tr("not specified in the imported files");
 }
 
 bool isRelease(const QString &version)
@@ -61,8 +61,9 @@ void settleTalos(Assembly &assembly)
         assembly.replace(Fact::Talos,
             u"versions.talos"_s,
             versions.talos,
-            isNewForm ? ImportText::tr("the configs have documents of a later Talos")
-                      : ImportText::tr("Castello makes castles of v1.%1 to v1.%2")
+            isNewForm ? ImportText::tr(
+                            "the machine configs contain documents that need a later Talos version")
+                      : ImportText::tr("Castello supports Talos v1.%1 to v1.%2")
                             .arg(kOldestTalosMinor)
                             .arg(kNewestTalosMinor));
     }
@@ -97,7 +98,8 @@ void settleKubernetes(Assembly &assembly)
         assembly.replace(Fact::Kubernetes,
             u"versions.kubernetes"_s,
             versions.kubernetes,
-            ImportText::tr("Talos %1 does not run it").arg(versions.talos));
+            ImportText::tr("Talos %1 does not support the original Kubernetes version")
+                .arg(versions.talos));
     }
 }
 
@@ -128,7 +130,7 @@ void settlePodNetwork(Assembly &assembly)
         assembly.replace(Fact::Cni,
             u"cluster.cni"_s,
             u"none"_s,
-            ImportText::tr("the castle brings no pod network; have Flux install yours"));
+            ImportText::tr("the castle installs no CNI; install your CNI with Flux"));
     } else {
         assembly.record(Fact::Cni,
             u"cluster.cni"_s,
@@ -167,8 +169,8 @@ void settleSettings(Assembly &assembly)
     assembly.assume(u"metadata.id"_s,
         {},
         ImportText::tr(
-            "a new one, so no existing VM belongs to this cluster; see the command “adopt”, or "
-            "where Castello made them, set the id from their notes"));
+            "the castle has a new ID, so no existing VM belongs to it. Use the command “adopt”, "
+            "or, if Castello created the VMs, set the ID found in their Proxmox notes"));
     castle.versions = usualVersions();
     settleTalos(assembly);
     settleKubernetes(assembly);
@@ -216,14 +218,16 @@ void settleProvider(Assembly &assembly)
             continue;
         }
         provider.bridges.insert(network, first);
-        assembly.found.report.add({first == machine.bridge ? ImportNote::Kind::Read
-                                                           : ImportNote::Kind::LeftOut,
-            {machine.place.source},
-            u"providers.home.bridges."_s + network,
-            first == machine.bridge ? QString()
-                                    : ImportText::tr("the machines of a network share this value"),
-            machine.bridge,
-            first});
+        assembly.found.report.add(
+            {first == machine.bridge ? ImportNote::Kind::Read : ImportNote::Kind::LeftOut,
+                {machine.place.source},
+                u"providers.home.bridges."_s + network,
+                first == machine.bridge
+                    ? QString()
+                    : ImportText::tr(
+                          "all machines in a network must use the same value for this setting"),
+                machine.bridge,
+                first});
     }
     for (const QString &network : assembly.castle.networks.keys()) {
         if (!provider.bridges.contains(network)) {
@@ -265,8 +269,8 @@ void settleLonghorn(Assembly &assembly)
     assembly.found.report.add({ImportNote::Kind::Assumed,
         told.place,
         u"components.longhorn"_s,
-        ImportText::tr(
-            "the image has %1, which a castle has for Longhorn; set the version that runs")
+        ImportText::tr("the Talos image includes %1, so Longhorn is assumed; set the Longhorn "
+                       "version that your cluster runs")
             .arg(told.text),
         {},
         castle.versions.longhorn});

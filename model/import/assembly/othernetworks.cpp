@@ -40,8 +40,9 @@ QString networkFor(Assembly &assembly, const FoundAddress &other, const SourcePl
     proxmoxOf(castle.providers.first())
         .bridges.insert(key, other.bridge.isEmpty() ? QString(kUsualBridge) : other.bridge);
     if (other.bridge.isEmpty()) {
-        assembly.assume(
-            u"providers.home.bridges."_s + key, kUsualBridge, ImportText::tr("no file tells it"));
+        assembly.assume(u"providers.home.bridges."_s + key,
+            kUsualBridge,
+            ImportText::tr("not specified in the imported files"));
     }
     return key;
 }
@@ -93,7 +94,7 @@ void takeIpv6(Assembly &assembly)
                 subject,
                 {},
                 ImportText::tr(
-                    "for a second family set cluster.dualStack, and ipv6 of the network"));
+                    "to use both IPv4 and IPv6, set cluster.dualStack and the network's ipv6 key"));
         }
     };
     takeSubnet(Fact::PodSubnetIpv6, u"cluster.podSubnetIpv6"_s, castle.cluster.podSubnetIpv6);
@@ -118,8 +119,8 @@ void reportChangedAddresses(Assembly &assembly)
                 assembly.found.report.add({ImportNote::Kind::LeftOut,
                     found.place,
                     machine.name + u".addresses"_s,
-                    ImportText::tr("the addresses of a group follow each other, and IPv6 addresses "
-                                   "end like the IPv4 ones"),
+                    ImportText::tr("in a castle, the addresses of a group are consecutive, and "
+                                   "each IPv6 address ends like the machine's IPv4 address"),
                     had.address.toString(),
                     now == given.end() ? QString() : now->toString()});
             }

@@ -128,13 +128,16 @@ void tellFate(Fate fate, const ForeignValue &value, FoundCluster &found)
         break;
     case Fate::Hardware:
         found.leaveOut(value,
-            ImportText::tr("belongs to the old hardware; the castle says disks and networks"));
+            ImportText::tr("this setting is specific to the old hardware; disks and networks are "
+                           "defined in the castle file"));
         break;
     case Fate::OwnWay:
-        found.leaveOut(value, ImportText::tr("the castle says this in a way of its own"));
+        found.leaveOut(
+            value, ImportText::tr("not imported, because Castello configures this setting itself"));
         break;
     case Fate::Image:
-        found.leaveOut(value, ImportText::tr("is not built into the image of a castle"));
+        found.leaveOut(
+            value, ImportText::tr("Castello does not include this setting in the Talos image"));
         break;
     }
 }

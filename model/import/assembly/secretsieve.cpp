@@ -10,14 +10,15 @@ namespace {
 
 QString maybeSecret()
 {
-    return ImportText::tr("may be a secret, and a castle is no place for one; look at it, and "
-                          "write a patch if it is none");
+    return ImportText::tr("this value may be a secret, and secrets do not belong in a castle file; "
+                          "if it is not a secret, add it as a patch");
 }
 
 QString whyNotInClear(const QString &text)
 {
-    return text.contains(kWasEncrypted) ? ImportText::tr("was encrypted, and a castle is in clear")
-                                        : whyUnresolved(text);
+    return text.contains(kWasEncrypted)
+        ? ImportText::tr("this value was encrypted, and a castle file is stored in plaintext")
+        : whyUnresolved(text);
 }
 
 class SecretSieve

@@ -25,7 +25,8 @@ void HclParser::Level::deepen()
 {
     if (++m_parser.m_depth > kDeepestHcl) {
         throw Error {ErrorCode::InvalidInput,
-            ImportText::tr("line %1 is nested deeper than %2 levels; take locals for its parts")
+            ImportText::tr(
+                "line %1 is nested more than %2 levels deep; split the expression into locals")
                 .arg(m_parser.m_line)
                 .arg(kDeepestHcl),
             {},
@@ -36,7 +37,7 @@ void HclParser::Level::deepen()
 void HclParser::refuse(const QString &expected) const
 {
     throw Error {ErrorCode::InvalidInput,
-        ImportText::tr("line %1 is no Terraform: %2 was expected").arg(m_line).arg(expected),
+        ImportText::tr("line %1 is not valid Terraform: expected %2").arg(m_line).arg(expected),
         {},
         {}};
 }
@@ -142,7 +143,7 @@ HclBlock HclParser::body(HclBlock block, bool isFile)
         skipLines();
         if (rest().isEmpty() && !isFile) {
             m_line = block.line;
-            refuse(ImportText::tr("the “}” of this block"));
+            refuse(ImportText::tr("the “}” that closes this block"));
         }
         if (isFile ? rest().isEmpty() : take(u"}")) {
             return block;

@@ -21,7 +21,7 @@ constexpr int kDeepestEvaluation = 300;
 
 HclValue notOfThatType()
 {
-    return HclValue::wrong(ImportText::tr("a value is not of the type that is needed"));
+    return HclValue::wrong(ImportText::tr("a value in a Terraform expression has the wrong type"));
 }
 
 HclValue indexed(const HclValue &base, const HclValue &index)
@@ -38,9 +38,11 @@ HclValue indexed(const HclValue &base, const HclValue &index)
         return base.items().at(qsizetype(place));
     }
     return base.origin().isEmpty()
-        ? HclValue::wrong(ImportText::tr("there is no member or item “%1”").arg(key))
-        : HclValue::unknown(ImportText::tr("%1.%2 is known after an apply only; name the state")
-                                .arg(base.origin(), key),
+        ? HclValue::wrong(
+              ImportText::tr("the Terraform value has no attribute or element “%1”").arg(key))
+        : HclValue::unknown(
+              ImportText::tr("%1.%2 is known only after an apply; import the state file instead")
+                  .arg(base.origin(), key),
               base.origin());
 }
 
@@ -50,7 +52,8 @@ HclValue calculated(const QString &mark, double a, double b)
         return HclValue((mark.startsWith(u'<') ? a < b : a > b) || (mark.size() > 1 && a == b));
     }
     if ((mark == u"/" || mark == u"%") && b == 0) {
-        return HclValue::wrong(ImportText::tr("the result is no number"));
+        return HclValue::wrong(
+            ImportText::tr("the result of a Terraform expression is not a number"));
     }
     return HclValue(mark == u"+" ? a + b
             : mark == u"-"       ? a - b

@@ -104,7 +104,8 @@ HclValue callHclFunction(const QString &name, const QList<HclValue> &arguments, 
         return missing != nullptr
             ? missing->withRoughText(kUnknownPart.toString())
             : HclValue::unknown(
-                  ImportText::tr("Castello does not work out %1(); name the state").arg(name));
+                  ImportText::tr("Castello cannot evaluate %1(); import the state file instead")
+                      .arg(name));
     }
     for (const HclValue &argument : function->onlyPicks ? QList<HclValue>() : arguments) {
         steps -= argument.weight() / 4;
@@ -116,7 +117,7 @@ HclValue callHclFunction(const QString &name, const QList<HclValue> &arguments, 
     } catch (const HclValue &instead) {
         steps -= kCostOfRefusal;
         return instead.why().isEmpty()
-            ? HclValue::wrong(ImportText::tr("%1() does not take these arguments").arg(name))
+            ? HclValue::wrong(ImportText::tr("%1() does not accept these arguments").arg(name))
             : instead;
     }
 }

@@ -42,7 +42,7 @@ HclExpression HclParser::wholeTemplate()
     TemplateState state;
     HclExpression all = templateParts(state);
     if (!state.ending.isEmpty()) {
-        refuse(ImportText::tr("no “%1”").arg(state.ending));
+        refuse(ImportText::tr("no “%1” template directive at this position").arg(state.ending));
     }
     return all;
 }
@@ -70,7 +70,7 @@ HclExpression HclParser::heredoc()
         const qsizetype end = rest().indexOf(u'\n');
         if (end < 0) {
             m_line = line;
-            refuse(ImportText::tr("a line “%1” below").arg(mark));
+            refuse(ImportText::tr("a line “%1” that closes the heredoc").arg(mark));
         }
         advance(end + 1);
         const QStringView next = rest().left(rest().indexOf(u'\n'));
@@ -98,7 +98,7 @@ QString HclParser::escape()
     bool isCode = false;
     const char32_t code = rest().mid(2, digits).toUInt(&isCode, 16);
     if (simple < 0 && !isCode) {
-        refuse(ImportText::tr("n, r, t, u, \" or \\ after the \\"));
+        refuse(ImportText::tr("a valid escape character (n, r, t, u, \" or \\) after the \\"));
     }
     advance(2 + digits);
     // Not QString::fromUcs4, which drops U+FEFF.

@@ -23,7 +23,7 @@ constexpr qsizetype kCharactersPerWeight = 16;
 
 HclValue tooLargeHclValue()
 {
-    return HclValue::unknown(ImportText::tr("the value is too large or too deep"));
+    return HclValue::unknown(ImportText::tr("the value is too large or too deeply nested"));
 }
 
 HclValue::HclValue(bool value)
@@ -36,7 +36,7 @@ HclValue::HclValue(double value)
     , m_number(value == 0 ? 0 : value) // no -0
 {
     if (!std::isfinite(value)) {
-        *this = wrong(ImportText::tr("the result is no number"));
+        *this = wrong(ImportText::tr("the result of a Terraform expression is not a number"));
     }
 }
 

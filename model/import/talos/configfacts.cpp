@@ -104,7 +104,9 @@ void takeVersions(FoundMachine &machine, FoundCluster &found)
         uR"(siderolabs/installer[:@]|/[0-9a-f]{64}[:@])"_s);
     if (installer.isSaid() && whyUnresolved(installer.text()).isEmpty()
         && !usualInstaller.match(installer.text()).hasMatch()) {
-        found.leaveOut(installer, ImportText::tr("a castle's installer is of the Image Factory"));
+        found.leaveOut(installer,
+            ImportText::tr("custom installer images are not imported; Castello uses installers "
+                           "from the Image Factory"));
     }
     for (const ConfigPlace &place :
         {ConfigPlace {u"cluster.apiServer.image", u"KubeAPIServerConfig", u"image"},
@@ -123,7 +125,8 @@ void takeSubnet(const ForeignValue &list, Fact fact, FoundCluster &found)
             fact == Fact::PodSubnet ? Fact::PodSubnetIpv6 : Fact::ServiceSubnetIpv6, subnets.at(1));
     } else if (subnets.size() > 1) {
         found.leaveOut(subnets.at(1),
-            ImportText::tr("for a second family set cluster.dualStack, and ipv6 of the network"));
+            ImportText::tr(
+                "to use both IPv4 and IPv6, set cluster.dualStack and the network's ipv6 key"));
     }
 }
 
@@ -193,8 +196,8 @@ void takeEncryption(const Config &config, bool hasSecureBoot, FoundCluster &foun
             found.tell(Fact::DiskEncryption, key[u"kms.endpoint"]);
         } else {
             found.leaveOut(key,
-                ImportText::tr("a castle encrypts disks by nodeID, a KMS, or a TPM with Secure "
-                               "Boot; see cluster.diskEncryption"));
+                ImportText::tr("Castello supports disk encryption only with nodeID, a KMS, or a "
+                               "TPM with Secure Boot; see cluster.diskEncryption"));
         }
     }
 }
@@ -208,7 +211,7 @@ void takeServers(FoundMachine &machine, FoundCluster &found)
         if (const auto address = IpAddress::parse(text); address && !dns.contains(*address)) {
             dns.append(*address);
         } else if (!address && !text.isEmpty()) {
-            found.leaveOut(server, ImportText::tr("is no address"));
+            found.leaveOut(server, ImportText::tr("not a valid IP address"));
         }
     }
     machine.dns = dns.isEmpty() ? machine.dns : dns;
@@ -252,7 +255,8 @@ void takeNodeSettings(FoundMachine &machine, FoundCluster &found)
         for (const YamlValue::Entry &taint : taints.value.entries()) {
             if (taint.value.isScalar() && !machine.taints.contains(taint.key)) {
                 found.leaveOut(taints,
-                    ImportText::tr("a taint is encrypted or unresolved; write it into the group"));
+                    ImportText::tr(
+                        "a taint is encrypted or unresolved; add it to the group by hand"));
             }
         }
     }
@@ -328,7 +332,7 @@ void takeExtension(const ForeignValue &extension, FoundImage &image, FoundCluste
     if (name == u"siderolabs/iscsi-tools") {
         found.tell(Fact::Longhorn, extension, u"iscsi-tools"_s);
     } else if (!form.match(extension.text()).hasMatch()) {
-        found.leaveOut(extension, ImportText::tr("is not an official extension"));
+        found.leaveOut(extension, ImportText::tr("not an official Talos extension"));
     } else if (name != u"siderolabs/qemu-guest-agent" && !image.extensions.contains(name)) {
         image.extensions.append(name);
         image.extensions.sort();
@@ -343,15 +347,16 @@ void takeSchematic(const ForeignValue &schematic, FoundImage &image, FoundCluste
     }
     for (const ForeignValue &argument : schematic[u"customization.extraKernelArgs"].items()) {
         if (!isClear(argument.value)) {
-            found.leaveOut(argument, ImportText::tr("is encrypted, unresolved or a secret"));
+            found.leaveOut(argument,
+                ImportText::tr("the kernel argument is encrypted, unresolved or a secret"));
             continue;
         }
         image.kernelArgs += argument.text().split(u' ', Qt::SkipEmptyParts);
     }
     image.kernelArgs.removeDuplicates();
     if (schematic[u"overlay"].isSaid()) {
-        found.leaveOut(
-            schematic[u"overlay"], ImportText::tr("is not built into the image of a castle"));
+        found.leaveOut(schematic[u"overlay"],
+            ImportText::tr("Castello does not include this setting in the Talos image"));
     }
 }
 
@@ -369,7 +374,8 @@ void takeSchematicId(const ForeignValue &value, const QString &id, FoundCluster 
     } else if (id.size() == plain.size() && id != plain && id != bare) {
         found.report.leaveOut({value.place.source},
             u"schematic %1…"_s.arg(id.first(12)),
-            ImportText::tr("may have extensions that a castle's image lacks"));
+            ImportText::tr("this schematic may include extensions that are missing from the "
+                           "castle's Talos image"));
     }
 }
 
@@ -377,8 +383,8 @@ void tellOfSecrets(const SourcePlace &place, FoundCluster &found)
 {
     found.report.leaveOut(place,
         u"secrets"_s,
-        ImportText::tr("without them a deploy makes another cluster; bring them along with the "
-                       "command “secrets import”"));
+        ImportText::tr("without the cluster's secrets, a deploy creates a different cluster; "
+                       "import them with the command “secrets import”"));
 }
 
 } // namespace castello

@@ -56,7 +56,7 @@ bool isFlatEnough(const YamlValue &value, int levels = 50)
 void addPart(QList<ConfigPart> &parts, ForeignValue document, bool isWhole, FoundCluster &found)
 {
     if (!isFlatEnough(document.value)) {
-        found.leaveOut(document, ImportText::tr("is nested too deep"));
+        found.leaveOut(document, ImportText::tr("the document is nested too deeply"));
         return;
     }
     const QString name = document[u"name"].value.text();
@@ -78,7 +78,7 @@ QList<ConfigPart> configPartsOf(
             continue;
         }
         if (document.value.isScalar() && !found.resolved(document).isEmpty()) {
-            found.leaveOut(document, ImportText::tr("is no part of a machine config"));
+            found.leaveOut(document, ImportText::tr("not a machine config document or patch"));
         }
         for (ForeignValue step : document.value.isMapping() ? QList {document} : document.items()) {
             if (const auto merge = mergeOf(step.value)) {
@@ -86,7 +86,8 @@ QList<ConfigPart> configPartsOf(
                 addPart(parts, step, false, found);
             } else {
                 found.leaveOut(step,
-                    ImportText::tr("a step of a JSON patch that is no merge: %1 %2")
+                    ImportText::tr(
+                        "this JSON patch operation cannot be converted to a merge patch: %1 %2")
                         .arg(step[u"op"].text(), step[u"path"].text()));
             }
         }
@@ -97,7 +98,8 @@ QList<ConfigPart> configPartsOf(
 QList<ForeignValue> documentsIn(const ForeignValue &text, FoundCluster &found)
 {
     if (text.value.text().startsWith(kWasEncrypted)) {
-        found.leaveOut(text, ImportText::tr("was encrypted, and a castle is in clear"));
+        found.leaveOut(text,
+            ImportText::tr("this value was encrypted, and a castle file is stored in plaintext"));
         return {};
     }
     auto documents = ForeignFiles::parse(text.place.source, text.value.text().toUtf8());
@@ -106,8 +108,9 @@ QList<ForeignValue> documentsIn(const ForeignValue &text, FoundCluster &found)
         found.leaveOut(text,
             text.text().contains(kUnknownPart) ? whyUnresolved(text.text())
                 : text.text().contains("{{"_L1)
-                ? ImportText::tr("is a template; render it, and import what comes of it")
-                : ImportText::tr("is no YAML: %1")
+                ? ImportText::tr(
+                      "templates cannot be imported; render the template and import the output")
+                : ImportText::tr("not valid YAML: %1")
                       .arg(documents.error().message.section(u':', 0, 0)));
         return {};
     }

@@ -232,8 +232,8 @@ Result<QString> renderGoTemplate(const QString &text, const YamlValue &data)
         return GoRenderer(text, data).render();
     } catch (const GoPiece &piece) {
         return failure(ErrorCode::InvalidInput,
-            ImportText::tr("is a template whose line %1, {{ %2 }}, is not worked out; import what "
-                           "“topf render” writes")
+            ImportText::tr("cannot evaluate {{ %2 }} in line %1 of this template; import the "
+                           "output of “topf render” instead")
                 .arg(piece.line)
                 .arg(piece.words.join(u' ')));
     }

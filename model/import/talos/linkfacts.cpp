@@ -127,7 +127,8 @@ void takeLink(const ForeignValue &link, FoundMachine &machine, FoundCluster &fou
         if (second && !machine.ipv6 && address.text().contains(u':') && own.contains(u'.')) {
             machine.ipv6 = second;
         } else if (address.text() != own && !found.resolved(address).isEmpty()) {
-            found.leaveOut(address, ImportText::tr("a machine has one address in each network"));
+            found.leaveOut(address,
+                ImportText::tr("Castello supports only one address per machine in each network"));
         }
     }
     for (const ForeignValue &route : link[u"routes"].items()) {
@@ -139,7 +140,7 @@ void takeLink(const ForeignValue &link, FoundMachine &machine, FoundCluster &fou
             && machine.ipv6->network().contains(*gateway)) {
             machine.ipv6->gateway = *gateway;
         } else {
-            found.leaveOut(route, ImportText::tr("a castle has the default route only"));
+            found.leaveOut(route, ImportText::tr("only the default route is imported"));
         }
     }
     const int mtu = link[u"mtu"].text().toInt();
@@ -187,13 +188,14 @@ void takeLinkFacts(FoundMachine &machine, FoundCluster &found)
                 || (*link)[u"routes"].isSaid()
                 || ((*link)[u"dhcp"].isTrue() && !(*link)[u"vip"].isSaid()))) {
             found.leaveOut(*link,
-                ImportText::tr("a castle has further networks of its own; add one, and addresses "
-                               "in it to the group"));
+                ImportText::tr("this additional network was not imported; add a network to the "
+                               "castle, then give the group addresses in it"));
         }
         if ((*link)[u"bond"].isSaid() || (*link)[u"bridge"].isSaid()
             || (*link)[u"wireguard"].isSaid() || kind == u"BondConfig" || kind == u"BridgeConfig") {
             found.leaveOut(*link,
-                ImportText::tr("a VM has plain cards: bonds, bridges and VLANs are the host's"));
+                ImportText::tr("VMs have plain network interfaces; configure bonds, bridges and "
+                               "VLANs on the host"));
         }
     }
     for (const ConfigPart &part : std::as_const(machine.config)) {

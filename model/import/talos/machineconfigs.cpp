@@ -80,11 +80,13 @@ public:
             m_found.report.addObstacle({ImportNote::Kind::PassedBy,
                 type.place,
                 type.path,
-                whyUnresolved(type.text()).isEmpty() ? ImportText::tr("is no role of Talos")
-                                                     : whyUnresolved(type.text())});
+                whyUnresolved(type.text()).isEmpty()
+                    ? ImportText::tr("the machine type is not a valid Talos role")
+                    : whyUnresolved(type.text())});
         } else if (!known.isEmpty() && !cluster.isEmpty() && cluster != known
             && whyUnresolved(cluster).isEmpty()) {
-            m_files.passBy(file.name, ImportText::tr("is of another cluster, %1").arg(cluster));
+            m_files.passBy(file.name,
+                ImportText::tr("this machine config belongs to another cluster, %1").arg(cluster));
         } else {
             m_found.tell(Fact::Name,
                 file.isWhole ? lastSaid(file.parts, kClusterNamePlace) : ForeignValue());
@@ -125,15 +127,15 @@ public:
             m_found.report.addObstacle({ImportNote::Kind::PassedBy,
                 {file.name},
                 u"context"_s,
-                ImportText::tr(
-                    "names none of its contexts; choose one with “talosctl config context”")});
+                ImportText::tr("the talosconfig has no valid current context; select one with "
+                               "“talosctl config context”")});
             return;
         }
         if (std::ranges::any_of(m_found.machines(),
                 [](const FoundMachine &it) { return it.address || !it.name.isEmpty(); })) {
             m_files.passBy(file.name,
-                ImportText::tr("other files tell the machines; to ask the machines themselves, "
-                               "import --from-cluster"));
+                ImportText::tr("the list of machines is taken from other imported files; to query "
+                               "the running machines instead, import with --from-cluster"));
             return;
         }
         m_files.settle(file.name);
@@ -151,7 +153,8 @@ public:
             machine.likelyRole = endpoints.contains(named.text()) ? MachineRole::ControlPlane
                                                                   : MachineRole::Worker;
             if (!takeAddress(machine, text)) {
-                m_found.leaveOut(named, ImportText::tr("is no address; castles have static ones"));
+                m_found.leaveOut(
+                    named, ImportText::tr("not an IP address; Castello needs static IP addresses"));
             } else if (!seen.contains(text)) {
                 machines.append(machine);
             }
@@ -172,7 +175,8 @@ public:
                 m_found.report.add({ImportNote::Kind::Assumed,
                     {base->name},
                     u"count"_s,
-                    ImportText::tr("this config is of a role, and no file tells its machines"),
+                    ImportText::tr("this is the machine config of a role (control plane or "
+                                   "worker), and no file lists the machines that use it"),
                     {},
                     u"1"_s});
             }
@@ -192,9 +196,11 @@ public:
             m_found.report.addObstacle({ImportNote::Kind::PassedBy,
                 {file.name},
                 {},
-                file.isWhole ? ImportText::tr("other files tell the config of its machines")
-                             : ImportText::tr("is a patch of which no file says whose it is; it "
-                                              "can be named in patches of the castle")});
+                file.isWhole
+                    ? ImportText::tr(
+                          "the config of these machines is taken from other imported files")
+                    : ImportText::tr("no machine references this patch; to use it, list it under "
+                                     "patches in the castle file")});
         }
     }
 
@@ -250,10 +256,13 @@ private:
                 m_found.report.add({ImportNote::Kind::Assumed,
                     {layer.name},
                     {},
-                    !own ? ImportText::tr("by its name a layer of every machine")
+                    !own ? ImportText::tr(
+                               "this patch is applied to all machines, based on the file name")
                         : own == MachineRole::ControlPlane
-                        ? ImportText::tr("by its name a layer of the control planes")
-                        : ImportText::tr("by its name a layer of the workers")});
+                        ? ImportText::tr(
+                              "this patch is applied to the control planes, based on the file name")
+                        : ImportText::tr(
+                              "this patch is applied to the workers, based on the file name")});
             }
         }
         return parts;

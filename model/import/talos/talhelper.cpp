@@ -162,8 +162,8 @@ private:
     {
         const QString name = fileNamed(written);
         if (name.isEmpty()) {
-            m_found.leaveOut(
-                patch, ImportText::tr("name the file %1 as well, to take it along").arg(written));
+            m_found.leaveOut(patch,
+                ImportText::tr("to import this patch, also specify the file %1").arg(written));
             return {};
         }
         if (!m_patchFiles.contains(name)) {
@@ -172,7 +172,8 @@ private:
                 m_found.report.leaveOut({name},
                     {},
                     m_files.text(name).value_or(QByteArray()).contains("{{")
-                        ? ImportText::tr("is a template; render it, and import what comes of it")
+                        ? ImportText::tr("templates cannot be imported; render the template and "
+                                         "import the output")
                         : documents.error().message);
             }
             m_patchFiles.insert(name, partsOf(documents.value_or(QList<ForeignValue>())));
@@ -231,8 +232,9 @@ private:
             } else if (entry.key == u"talosImageURL") {
                 takeSchematicId(value, baseNameOf(value.text()), m_found);
             } else if (!std::ranges::contains(kOtherTalhelperKeys, entry.key) && value.isSaid()) {
-                m_found.leaveOut(
-                    value, ImportText::tr("has no counterpart in a castle; a patch may say it"));
+                m_found.leaveOut(value,
+                    ImportText::tr("a castle has no equivalent setting; you may be able to set it "
+                                   "with a patch"));
             }
         }
         return section;
@@ -266,7 +268,8 @@ private:
         QList<FoundMachine> machines;
         const bool areMany = entry[u"ignoreHostname"].isTrue() && addresses.size() > 1;
         if (!areMany && addresses.size() > 1) {
-            m_found.leaveOut(written, ImportText::tr("a machine has one address in each network"));
+            m_found.leaveOut(written,
+                ImportText::tr("Castello supports only one address per machine in each network"));
         }
         for (const QString &address : addresses.mid(0, areMany ? kMostImportedMachines + 1 : 1)) {
             FoundMachine machine;
@@ -275,8 +278,8 @@ private:
                 machine.name = m_found.resolved(completed(entry[u"hostname"]));
             }
             if (!takeAddress(machine, address.trimmed()) && !address.trimmed().isEmpty()) {
-                m_found.leaveOut(
-                    written, ImportText::tr("is no address; castles have static ones"));
+                m_found.leaveOut(written,
+                    ImportText::tr("not an IP address; Castello needs static IP addresses"));
             }
             machines.append(machine);
         }

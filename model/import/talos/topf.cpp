@@ -33,7 +33,8 @@ public:
             m_found.report.addObstacle({ImportNote::Kind::LeftOut,
                 program.place,
                 program.path,
-                ImportText::tr("no program is run; for its machines import --from-cluster")});
+                ImportText::tr("the import does not run topf's nodesProvider program; to get its "
+                               "machines, import with --from-cluster")});
         }
         QList<FoundMachine> machines;
         for (const ForeignValue &entry : m_config[u"nodes"].items()) {
@@ -108,8 +109,8 @@ private:
         machine.role = roleOfType(entry[u"role"].text());
         if (const QString ip = m_found.resolved(entry[u"ip"]);
             !takeAddress(machine, ip) && !ip.isEmpty()) {
-            m_found.leaveOut(
-                entry[u"ip"], ImportText::tr("is no address; castles have static ones"));
+            m_found.leaveOut(entry[u"ip"],
+                ImportText::tr("not an IP address; Castello needs static IP addresses"));
         }
         machine.image = takeImage(entry);
         const QString patches = pathFrom(m_folder, m_config[u"patchesDir"].text());

@@ -36,7 +36,7 @@ Result<void> takePatches(QList<TalosPatch> &patches, const QString &folder, Fore
         if (!text || !documents) {
             return unreadable(name,
                 text ? documents.error().message
-                     : ImportText::tr("it is not there; bring it back, or take it out of %1")
+                     : ImportText::tr("the file is missing; restore it, or remove it from %1")
                            .arg(kTofuVariablesFile));
         }
         for (const YamlValue &document : *documents) {
@@ -119,7 +119,7 @@ Result<YamlValue> readTofuVariables(const QString &name, const QByteArray &text)
         return unreadable(name, body.error().message);
     }
     const auto nothing = [](const auto &) {
-        return HclValue::wrong(ImportText::tr("a .tfvars has plain values only"));
+        return HclValue::wrong(ImportText::tr("a .tfvars file can contain only literal values"));
     };
     HclBudget budget {text.size() + 10'000};
     YamlValue variables = YamlValue::mapping();

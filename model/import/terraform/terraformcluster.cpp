@@ -115,8 +115,8 @@ private:
             {u"pm_api_token_secret", u"pm_password", u"api_token", u"password"}) {
             if (provider.at(secret).toText()) {
                 m_found.leaveOut(provider.rough(secret),
-                    ImportText::tr("a secret in clear: make a new one in Proxmox, and keep it with "
-                                   "castello secret set %1")
+                    ImportText::tr("this secret is in plaintext; create a new one in Proxmox, and "
+                                   "store it with castello secret set %1")
                         .arg(u"proxmox"_s));
             }
         }
@@ -167,7 +167,7 @@ private:
         if (vm < 0) {
             m_found.leaveOut(resource.rough(u"node"),
                 target.isKnown()
-                    ? ImportText::tr("%1 is the address of none of the VMs").arg(target.roughText())
+                    ? ImportText::tr("no VM has the address %1").arg(target.roughText())
                     : target.why());
             return;
         }
@@ -206,7 +206,7 @@ private:
                 machine.config = partsOf(*fitting.first());
             } else if (!fitting.isEmpty()) {
                 m_found.leaveOut(fitting.first()->rough(u"config_patches"),
-                    ImportText::tr("nothing says which VM gets which of these configs"));
+                    ImportText::tr("cannot determine which of these configs belongs to which VM"));
             }
         }
         takeConfigFacts(machine, m_found);

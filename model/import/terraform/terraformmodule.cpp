@@ -60,7 +60,8 @@ HclEnvironment TerraformModule::environmentOf(const QString &file)
         const QString name = pathFrom(m_run.root, path);
         const auto text = path.startsWith(u'~') ? std::nullopt : m_run.files.text(name);
         if (!text) {
-            return HclValue::unknown(ImportText::tr("%1 is not among the files").arg(path));
+            return HclValue::unknown(
+                ImportText::tr("%1 is not among the imported files").arg(path));
         }
         if (!text->contains("version: v1alpha1")) { // a whole config is read by itself, too
             m_run.files.settle(name);
@@ -92,7 +93,8 @@ HclValue TerraformModule::lookUp(const QString &key)
         return HclValue::unknown(ImportText::tr("“%1” is not declared").arg(key));
     }
     if (!m_values.contains(key)) {
-        m_values.insert(key, HclValue::unknown(ImportText::tr("%1 needs itself").arg(key)));
+        m_values.insert(key,
+            HclValue::unknown(ImportText::tr("the Terraform value %1 depends on itself").arg(key)));
         const HclValue value = workOut(key, *placed);
         m_values.insert(key, value);
     }
@@ -110,7 +112,8 @@ HclValue TerraformModule::workOut(const QString &key, const PlacedBlock &placed)
             = block.type == u"output" ? block.attribute(u"sensitive") : nullptr;
             hidden != nullptr && hidden->written == u"true") {
             return HclValue::unknown(
-                ImportText::tr("%1 is sensitive, and a castle is in clear").arg(key));
+                ImportText::tr("%1 is sensitive, and a castle file is stored in plaintext")
+                    .arg(key));
         }
         const HclAttribute *value
             = block.type == u"locals" ? &block.attributes.first() : block.attribute(u"value");
@@ -121,8 +124,9 @@ HclValue TerraformModule::workOut(const QString &key, const PlacedBlock &placed)
         return resource(key, placed);
     }
     if (!localSourceOf(block, m_folder.path)) {
-        return HclValue::unknown(
-            ImportText::tr("%1 is not on this computer; name the state").arg(key));
+        return HclValue::unknown(ImportText::tr(
+            "the source of %1 is not on this computer; import the state file instead")
+                .arg(key));
     }
     QList<HclValue> values;
     for (const auto &module : modulesOf(key, placed)) {
@@ -146,12 +150,14 @@ HclValue TerraformModule::variable(const PlacedBlock &placed)
     }
     if (!value) {
         return HclValue::unknown(
-            ImportText::tr("no file gives var.%1 a value; name the .tfvars").arg(name))
+            ImportText::tr("var.%1 has no value in any file; also specify the .tfvars file")
+                .arg(name))
             .placedAt(placed.file, placed.block.line);
     }
     if (setting(u"sensitive") == HclValue(true)) {
         return HclValue::unknown(
-            ImportText::tr("%1 is sensitive, and a castle is in clear").arg(u"var."_s + name));
+            ImportText::tr("%1 is sensitive, and a castle file is stored in plaintext")
+                .arg(u"var."_s + name));
     }
     const HclAttribute *type = placed.block.attribute(u"type");
     return type != nullptr ? withHclType(*value, type->expression, around) : *value;
@@ -352,10 +358,12 @@ QList<TerraformResource> TerraformModule::resources()
                 report.addObstacle({ImportNote::Kind::LeftOut,
                     place,
                     key,
-                    source
-                        ? ImportText::tr("its sources are not among the files; name the folder "
-                                         "that holds both, or the state")
-                        : ImportText::tr("%1 is not on this computer; name the state").arg(key)});
+                    source ? ImportText::tr("the module's source is not among the imported files; "
+                                            "specify a folder that contains both the project and "
+                                            "the module, or import the state file")
+                           : ImportText::tr("the source of %1 is not on this computer; import the "
+                                            "state file instead")
+                                 .arg(key)});
             }
             for (const auto &module : modulesOf(key, placed)) {
                 all += module->resources();
@@ -367,8 +375,9 @@ QList<TerraformResource> TerraformModule::resources()
             all += m_resources.value(key);
             tellUncounted(key, placed);
         } else if (block.type == u"resource") {
-            report.leaveOut(
-                place, withoutKeys(m_address) + key, ImportText::tr("is no VM, and is not read"));
+            report.leaveOut(place,
+                withoutKeys(m_address) + key,
+                ImportText::tr("this resource is not a VM, so it is not imported"));
         }
     }
     return all;

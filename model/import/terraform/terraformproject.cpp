@@ -38,8 +38,8 @@ public:
             const QList<TerraformResource> own = resourcesOf(root);
             if (m_budget.isSpent()) {
                 return failure(ErrorCode::InvalidInput,
-                    ImportText::tr("The Terraform project is too much to work out; import what "
-                                   "“tofu show -json” prints"));
+                    ImportText::tr("The Terraform project is too complex to evaluate; import the "
+                                   "output of “tofu show -json” instead"));
             }
             if (std::ranges::any_of(own, isVmType, &TerraformResource::type)) {
                 withVms.append(root);
@@ -107,8 +107,7 @@ private:
             m_found.report.addObstacle({ImportNote::Kind::PassedBy,
                 {name},
                 {},
-                ImportText::tr(
-                    "is one of several files of variables; name only the one that counts")});
+                ImportText::tr("there are several variable files; specify only the one to use")});
         }
         return others.size() > 1 ? usual : usual + others;
     }
@@ -134,7 +133,8 @@ private:
             return refuse(body.error());
         }
         const auto nothing = [](const auto &) {
-            return HclValue::wrong(ImportText::tr("a .tfvars has plain values only"));
+            return HclValue::wrong(
+                ImportText::tr("a .tfvars file can contain only literal values"));
         };
         HclValue::Members values;
         for (const HclAttribute &given : body->attributes) {

@@ -104,8 +104,8 @@ Result<bool> readTerraformState(const QString &name, ForeignFiles &files, FoundC
     const QJsonValue state = QJsonDocument::fromJson(text, &error).object();
     if (error.error != QJsonParseError::NoError) {
         return failure(ErrorCode::InvalidInput,
-            ImportText::tr("%1 cannot be imported: line %2 is no JSON; write it anew with “tofu "
-                           "show -json”")
+            ImportText::tr("%1 cannot be imported: line %2 is not valid JSON. Generate the file "
+                           "again with “tofu show -json”")
                 .arg(name)
                 .arg(text.left(error.offset).count('\n') + 1),
             error.errorString());
@@ -116,8 +116,9 @@ Result<bool> readTerraformState(const QString &name, ForeignFiles &files, FoundC
             {name},
             {},
             state[u"encrypted_data"].isString()
-                ? ImportText::tr("is an encrypted state; import what “tofu show -json” prints")
-                : ImportText::tr("is a state without a VM of Proxmox VE")});
+                ? ImportText::tr(
+                      "the state is encrypted; import the output of “tofu show -json” instead")
+                : ImportText::tr("the state contains no Proxmox VE VMs")});
         return false;
     }
     return takeResources(reader.resources(), found).transform([] { return true; });

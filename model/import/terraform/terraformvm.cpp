@@ -92,7 +92,7 @@ public:
                 && !(name == u"ipconfig1" && !m_machine.otherNetworks.isEmpty())
                 && saysSomething(value)) {
                 m_found.leaveOut(
-                    m_vm.rough(name), ImportText::tr("has no counterpart in a castle"));
+                    m_vm.rough(name), ImportText::tr("a castle has no equivalent setting"));
             }
         }
         return m_machine;
@@ -185,7 +185,7 @@ private:
             } else if (disk.findUnknown() == nullptr) {
                 m_found.leaveOut(m_vm.rough(attribute),
                     ImportText::tr(
-                        "a further disk has no size; name it in dataDisks of the group"));
+                        "an additional disk has no size; add it to the group's dataDisks"));
             }
         }
     }
@@ -203,8 +203,8 @@ private:
                 mappings.append(mapping);
             } else {
                 m_found.leaveOut(m_vm.rough(block),
-                    ImportText::tr("a device needs a resource mapping in Proxmox; name that in "
-                                   "pciDevices or usbDevices"));
+                    ImportText::tr("this device needs a resource mapping in Proxmox; add the "
+                                   "mapping's name to pciDevices or usbDevices"));
             }
         }
     }
@@ -239,8 +239,8 @@ private:
         }
         if (all.size() > 1 + m_machine.otherNetworks.size()) {
             m_found.leaveOut(m_vm.rough(cards),
-                ImportText::tr("a castle has further networks of its own; add one, and addresses "
-                               "in it to the group"));
+                ImportText::tr("this additional network was not imported; add a network to the "
+                               "castle, then give the group addresses in it"));
         }
     }
 
@@ -288,7 +288,7 @@ private:
         if (!m_machine.ipv6) {
             m_found.leaveOut(m_vm.rough(path),
                 ImportText::tr(
-                    "for a second family set cluster.dualStack, and ipv6 of the network"));
+                    "to use both IPv4 and IPv6, set cluster.dualStack and the network's ipv6 key"));
         } else if (const auto parsed = IpAddress::parse(gateway);
             parsed && m_machine.ipv6->network().contains(*parsed)) {
             m_machine.ipv6->gateway = *parsed;

@@ -44,15 +44,16 @@ Result<void> requireChangeable(const Castle &castle, const Machine &machine, con
             || !std::ranges::equal(asked, found.first(asked.size()), std::less_equal()));
     if (lacksRoom) {
         return failure(ErrorCode::Conflict,
-            Text::tr("%1 has smaller or fewer disks than the castle says, and Castello changes "
-                     "none at AWS. Write the old values again; add a group with the new ones, then "
-                     "take the old one out")
+            Text::tr("%1 has smaller or fewer disks than the castle specifies, and Castello cannot "
+                     "change disks on AWS. Restore the previous values. To get the new disks, add "
+                     "a group with the new values, then remove the old group")
                 .arg(machine.name));
     }
     if (const Architecture own = architectureOf(vm.aws.instanceType); architectureOf(type) != own) {
         return failure(ErrorCode::Conflict,
-            Text::tr("%1 is an %2 instance, and cannot become a %3. Write the old architecture "
-                     "again; add a group with that instanceType, then take the old one out")
+            Text::tr("%1 is an %2 instance and cannot change to the type %3. Restore a type with "
+                     "the previous architecture. To change the architecture, add a group with the "
+                     "new instanceType, then remove the old group")
                 .arg(machine.name, toString(own), type));
     }
     return {};
@@ -86,15 +87,15 @@ public:
                 return !zones.contains(zone);
             })) {
             return failure(ErrorCode::Conflict,
-                Text::tr("the castle lives in the zones %1, and its VPC cannot get others; write "
-                         "those again, or destroy it first")
+                Text::tr("the cluster is deployed in the zones %1, and the zones of its VPC cannot "
+                         "be changed. Restore those zones, or destroy the cluster first")
                     .arg(living.join(", "_L1)));
         }
         if (!isBegun && !draft.ownership.ours.isEmpty()) {
             return failure(ErrorCode::Conflict,
-                Text::tr(
-                    "the load balancer is gone, by whose name the machines know their cluster; "
-                    "destroy it with --without-data and deploy it anew, from its last backups"));
+                Text::tr("the load balancer no longer exists, and the machines use its DNS name as "
+                         "the cluster endpoint. Destroy the cluster with --without-data, then "
+                         "redeploy it from its latest backups"));
         }
         for (const Machine &machine : std::as_const(draft.wanted)) {
             const ObservedVm *vm = draft.lastingVm(machine.id);
@@ -204,7 +205,7 @@ public:
         addElasticIpNote(draft, provider);
         if (draft.plan.hasChanges()) {
             draft.plan.notes.append(
-                Text::tr("at AWS the castle costs %1").arg(costOf(draft.castle).toText()));
+                Text::tr("on AWS, the cluster costs %1").arg(costOf(draft.castle).toText()));
         }
     }
 

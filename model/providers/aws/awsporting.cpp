@@ -135,8 +135,8 @@ void addMachineRows(const Castle &replica, QList<PortRow> &rows)
     }
     rows.append({PortRow::Fate::Changed,
         u"systemDisk, dataDisks, storage"_s,
-        Text::tr(
-            "encrypted gp3 volumes, the system disk of %1 at least; they go with their instance")
+        Text::tr("encrypted gp3 volumes, with a system disk of at least %1; they are deleted with "
+                 "their instance")
             .arg(kSmallestRootVolume.toString())});
     rows.append({PortRow::Fate::Changed,
         u"versions.talos"_s,
@@ -148,7 +148,7 @@ void addMachineRows(const Castle &replica, QList<PortRow> &rows)
         })) {
         rows.append({PortRow::Fate::Manual,
             u"apps, charts"_s,
-            Text::tr("every image must be built for arm64")});
+            Text::tr("every container image must be built for arm64")});
     }
 }
 
@@ -158,14 +158,14 @@ void addIngressRows(const Castle &replica, QList<PortRow> &rows)
     const AwsSettings settings = awsOf(replica);
     rows.append({Changed,
         u"components.traefik"_s,
-        Text::tr("ports 80 and 443 of that balancer; Traefik gets the visitor's address through "
-                 "the PROXY protocol")});
+        Text::tr("the ingress uses ports 80 and 443 of the load balancer; Traefik gets the "
+                 "visitor's address through the PROXY protocol")});
     rows.append({Manual,
         u"apps.*.host"_s,
         settings.elasticIps.isEmpty()
-            ? Text::tr("add a CNAME record for the load balancer. Its name changes with each "
+            ? Text::tr("add a CNAME record for the load balancer. Its DNS name changes with each "
                        "redeploy; set elasticIps for a fixed address")
-            : Text::tr("add A records for %1")
+            : Text::tr("add DNS A records that point to %1")
                   .arg(addressTexts(settings.elasticIps).join(", "_L1))});
     if (settings.webAccess.isEmpty()) {
         rows.append({Manual,
@@ -182,25 +182,31 @@ void addNetworkRows(const Castle &origin, const Castle &replica, QList<PortRow> 
     const bool isOneZone = zonesOf(replica).size() == 1;
     rows.append({isOneZone ? Same : Changed,
         u"networks, addresses"_s,
-        isOneZone
-            ? Text::tr("a VPC %1 in one zone, where each machine has its address, and a public one")
-                  .arg(vpc)
-            : Text::tr("a VPC %1 with a subnet in each zone; AWS gives the addresses").arg(vpc)});
+        isOneZone ? Text::tr("the network is a VPC (%1) in one availability zone; each machine "
+                             "keeps its address and also gets a public one")
+                        .arg(vpc)
+                  : Text::tr("the network is a VPC (%1) with a subnet in each availability zone; "
+                             "AWS assigns the addresses")
+                        .arg(vpc)});
     rows.append({Changed,
         u"dns, ntp, mtu, vlan, ipv6"_s,
-        Text::tr("the VPC's own name and time servers; IPv4 only")});
+        Text::tr("the machines use the VPC's DNS and NTP servers; IPv4 only")});
     for (const QString &key : origin.networks.keys()) {
         if (!replica.networks.contains(key)) {
             rows.append({Changed,
                 "networks."_L1 + key,
-                Text::tr("left out: a machine has one card there")});
+                Text::tr(
+                    "this network is left out: on AWS, a machine has only one network interface")});
         }
     }
-    rows.append({Changed, u"cluster.endpoint"_s, Text::tr("the name of a network load balancer")});
+    rows.append({Changed,
+        u"cluster.endpoint"_s,
+        Text::tr("the cluster endpoint is the DNS name of a Network Load Balancer")});
     if (origin.components.metallb) {
         rows.append({Changed,
             u"components.metallb"_s,
-            Text::tr("left out: Services of type LoadBalancer, except the ingress, stay pending")});
+            Text::tr("MetalLB is left out: Services of type LoadBalancer, except the ingress, stay "
+                     "pending")});
     }
     if (hasBalancedIngress(replica)) {
         addIngressRows(replica, rows);
@@ -208,8 +214,8 @@ void addNetworkRows(const Castle &origin, const Castle &replica, QList<PortRow> 
     if (awsOf(replica).access.isEmpty()) {
         rows.append({Manual,
             u"providers.%1.access"_s.arg(replica.providers.firstKey()),
-            Text::tr("the APIs of Talos and Kubernetes are open to the internet, behind "
-                     "certificates; name your networks to narrow that")});
+            Text::tr("the Talos and Kubernetes APIs are open to the internet, protected by "
+                     "certificates; list your networks to restrict access")});
     }
 }
 
@@ -223,14 +229,15 @@ PortReport reportOnAws(const Castle &origin, const Castle &replica)
     if (const QStringList keys = removeLocalSettings(stripped); !keys.isEmpty()) {
         report.rows.append({PortRow::Fate::Changed,
             keys.join(u", "),
-            Text::tr("left out: they depend on your own hardware or network")});
+            Text::tr("left out of the cloud deployment: these settings depend on your own hardware "
+                     "or network")});
     }
     if (std::ranges::any_of(replica.groups,
             [&replica](const Group &group) { return hasCustomImage(replica, group.key); })) {
         report.rows.append({PortRow::Fate::Manual,
             u"extensions, kernelArgs, kernelModules"_s,
-            Text::tr("each new machine installs them and reboots once; a GPU driver needs an "
-                     "instance type with that GPU")});
+            Text::tr("each new machine installs these extensions and kernel settings and reboots "
+                     "once; a GPU driver needs an instance type with that GPU")});
     }
     return report;
 }

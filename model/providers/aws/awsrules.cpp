@@ -21,22 +21,23 @@ constexpr auto kAwsEntries = std::to_array<RuleEntry>({
     {"aws-instance-type",
         Severity::Error,
         "AWS",
-        QT_TRANSLATE_NOOP(
-            "castello::RuleCatalogue", "a machine for which there is no instance type")},
+        QT_TRANSLATE_NOOP("castello::RuleCatalogue", "a machine without a suitable instance type")},
     {"aws-network",
         Severity::Error,
         "AWS",
         QT_TRANSLATE_NOOP(
-            "castello::RuleCatalogue", "a network or an address that a VPC cannot have")},
+            "castello::RuleCatalogue", "a network or address that is not valid in a VPC")},
     {"aws-region",
         Severity::Warning,
         "AWS",
-        QT_TRANSLATE_NOOP("castello::RuleCatalogue", "a region that this release does not know")},
+        QT_TRANSLATE_NOOP("castello::RuleCatalogue",
+            "an AWS region that this version of Castello does not know")},
     {"aws-talos",
         Severity::Error,
         "AWS",
-        QT_TRANSLATE_NOOP(
-            "castello::RuleCatalogue", "a Talos that is too old, or kept from the internet")},
+        QT_TRANSLATE_NOOP("castello::RuleCatalogue",
+            "a castle that cannot run on AWS, because its Talos version is too old or it uses "
+            "offline mode")},
     {"aws-web-access",
         Severity::Warning,
         "AWS",
@@ -60,11 +61,12 @@ void checkRegionIsKnown(const QString &region, const QStringList &path, Findings
     const QString nearest = nearestKey(region, known);
     findings.warning("aws-region",
         path,
-        nearest.isEmpty()
-            ? Text::tr("Castello knows no region %1; check its name, as a rehearsal accepts any")
-                  .arg(region)
-            : Text::tr("Castello knows no region %1; did you mean %2? A rehearsal accepts any")
-                  .arg(region, nearest));
+        nearest.isEmpty() ? Text::tr("Castello does not know the region %1; check the name, "
+                                     "because a rehearsal accepts any region")
+                                .arg(region)
+                          : Text::tr("Castello does not know the region %1; did you mean %2? A "
+                                     "rehearsal accepts any region")
+                                .arg(region, nearest));
 }
 
 void checkRegion(const Castle &replica, Findings &findings)
@@ -75,7 +77,8 @@ void checkRegion(const Castle &replica, Findings &findings)
     if (!region.match(awsOf(replica).region).hasMatch()) {
         findings.error("provider-region",
             {u"providers"_s, key, u"region"_s},
-            Text::tr("“%1” is no region; write one like eu-central-1").arg(awsOf(replica).region));
+            Text::tr("“%1” is not a valid region; use a name such as eu-central-1")
+                .arg(awsOf(replica).region));
     } else {
         checkRegionIsKnown(awsOf(replica).region, {u"providers"_s, key, u"region"_s}, findings);
     }
@@ -85,8 +88,8 @@ void checkRegion(const Castle &replica, Findings &findings)
         || written.removeDuplicates() > 0) {
         findings.error("provider-region",
             {u"providers"_s, key, u"zones"_s},
-            Text::tr("Too many, wrong or repeated zones; write up to %1 by their letters: [a, b, "
-                     "c] in zones, [%2/a] in a group's hosts")
+            Text::tr("The zones are invalid, repeated or too many; list up to %1 zones by letter: "
+                     "[a, b, c] in zones, or [%2/a] in a group's hosts")
                 .arg(kMostZones)
                 .arg(key));
     }
@@ -104,7 +107,7 @@ void checkVpc(const Castle &replica, Findings &findings)
         || vpc.prefixLength() > longest) {
         findings.error("aws-network",
             {u"networks"_s, replica.networks.firstKey(), u"cidr"_s},
-            Text::tr("The VPC cannot be %1; take an IPv4 network from /16 to /%2")
+            Text::tr("The VPC cannot use %1; use an IPv4 network from /16 to /%2")
                 .arg(vpc.toString())
                 .arg(longest));
         return;
@@ -112,14 +115,14 @@ void checkVpc(const Castle &replica, Findings &findings)
     if (replica.cluster.dualStack) {
         findings.error("aws-network",
             {u"cluster"_s, u"dualStack"_s},
-            Text::tr("At AWS a castle has IPv4 only; switch dualStack off"));
+            Text::tr("On AWS, Castello supports only IPv4; turn off dualStack"));
     }
     for (const Machine &machine : machinesOf(replica)) {
         if (const auto address = privateAddressOf(replica, machine);
             address && *address < vpc.network().advanced(4)) {
             findings.error("aws-network",
                 {u"groups"_s, machine.groupKey, u"addresses"_s},
-                Text::tr("AWS keeps %1 for itself; begin at %2")
+                Text::tr("AWS reserves %1; start the addresses at %2")
                     .arg(address->toString(), vpc.network().advanced(4).toString()));
         }
     }
@@ -132,17 +135,16 @@ QString objectionTo(const QString &type, const Machine &machine)
     static const QRegularExpression form(
         u"\\A[a-z][a-z0-9-]*\\.(nano|micro|small|medium|large|[0-9]*xlarge|metal(-[0-9]+xl)?)\\z"_s);
     if (type.isEmpty()) {
-        return Text::tr("Castello chooses instance types up to 8 cores and 32GiB; name one "
-                        "for %1, like m7i.4xlarge")
+        return Text::tr("Castello chooses an instance type automatically only up to 8 cores and "
+                        "32GiB; set instanceType for %1, for example m7i.4xlarge")
             .arg(machine.name);
     }
     if (!form.match(type).hasMatch()) {
-        return Text::tr("“%1” is no instance type; write one like t3.large").arg(type);
+        return Text::tr("“%1” is not a valid instance type; use a name such as t3.large").arg(type);
     }
     if (type.endsWith(u".nano")
         || (type.endsWith(u".micro") && machine.role == MachineRole::ControlPlane)) {
-        return Text::tr("%1 has too little memory for Talos; take a larger instance type")
-            .arg(type);
+        return Text::tr("%1 has too little memory for Talos; use a larger instance type").arg(type);
     }
     return {};
 }
@@ -174,14 +176,15 @@ void checkAccess(
     if (!access.isEmpty() && std::ranges::all_of(access, isPrivate)) {
         findings.error("aws-network",
             path,
-            Text::tr("AWS sees your public address, so private networks alone would lock you out; "
-                     "add that address, like 203.0.113.7/32"));
+            Text::tr("AWS sees your public address, so an access list with only private networks "
+                     "would lock you out; add that address, like 203.0.113.7/32"));
     }
     for (const Cidr &network : access) {
         if (network.network().family() != IpAddress::Family::Ipv4) {
             findings.error("aws-network",
                 path,
-                Text::tr("%1 cannot reach a VPC that has IPv4 only").arg(network.toString()));
+                Text::tr("The IPv6 network %1 cannot reach a VPC that has IPv4 only")
+                    .arg(network.toString()));
         }
     }
 }
@@ -220,14 +223,14 @@ void checkTalosAtAws(const Castle &replica, Findings &findings)
         || minorVersion(replica.versions.contract).value_or(10) < 10) {
         findings.error("aws-talos",
             {u"versions"_s, u"talos"_s},
-            Text::tr(
-                "At AWS a castle needs Talos v1.13 and contract v1.10; take these or later ones"));
+            Text::tr("On AWS, Castello needs at least Talos v1.13 and version contract (config "
+                     "format) v1.10; use these versions or later ones"));
     }
     if (replica.sources.isOffline) {
         findings.error("aws-talos",
             {u"sources"_s, u"offline"_s},
-            Text::tr("At AWS machines find each other by Talos's discovery service; switch offline "
-                     "off"));
+            Text::tr("On AWS, machines find each other through the Talos discovery service; turn "
+                     "off the offline setting"));
     }
 }
 

@@ -106,17 +106,18 @@ QString toString(Architecture architecture)
 
 QString AwsCost::toText() const
 {
-    QString sum = Text::tr("about $%1 an hour, $%2 a month, without traffic: prices on "
-                           "demand in us-east-1 of July 2026; Europe is about 15% dearer")
+    QString sum = Text::tr("about $%1 an hour, $%2 a month, excluding traffic (on-demand prices in "
+                           "us-east-1, July 2026; Europe costs about 15% more)")
                       .arg(QLocale().toString(dollarsPerHour, 'f', 2),
                           QLocale().toString(dollarsPerHour * kHoursAMonth, 'f', 0));
     if (creditsPerHour > 0) {
         sum = Text::tr("%1. Under full CPU load, CPU credits add up to $%2 a month")
                   .arg(sum, QLocale().toString(creditsPerHour * kHoursAMonth, 'f', 0));
     }
-    return unpriced.isEmpty() ? sum
-                              : Text::tr("%1. On top comes %2, whose price Castello does not know")
-                                    .arg(sum, unpriced.join(", "_L1));
+    return unpriced.isEmpty()
+        ? sum
+        : Text::tr("%1. This cost estimate excludes %2, whose price Castello does not know")
+              .arg(sum, unpriced.join(", "_L1));
 }
 
 AwsCost costOf(const Castle &replica)

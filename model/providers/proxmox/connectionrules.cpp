@@ -23,7 +23,7 @@ quickfix::Fix addBridge(const Castle &castle, const QString &provider, const QSt
         connectProviders(after, group);
     }
     const QString bridge = networkAt(after.providers.value(provider), network);
-    return quickfix::ifChanged(Text::tr("Use %1").arg(bridge), castle, after);
+    return quickfix::ifChanged(Text::tr("Set the value to %1").arg(bridge), castle, after);
 }
 
 } // namespace
@@ -39,7 +39,7 @@ void checkConnections(const Castle &castle, Findings &findings)
         if (!url.match(provider.url).hasMatch()) {
             findings.error("provider-url",
                 path + QStringList {u"url"_s},
-                Text::tr("This is not the address of a Proxmox server; write it like "
+                Text::tr("This is not a valid Proxmox server address; use a URL such as "
                          "https://192.168.1.10:8006"));
         }
         if (!provider.fingerprint.isEmpty()
@@ -52,8 +52,8 @@ void checkConnections(const Castle &castle, Findings &findings)
         if (!provider.authority.isEmpty() && certificatesAsPem(provider.authority).isEmpty()) {
             findings.error("provider-authority",
                 path + QStringList {u"authority"_s},
-                Text::tr("This is not a certificate; write what stands in "
-                         "/etc/pve/pve-root-ca.pem of the server"));
+                Text::tr("This is not a certificate; use the contents of /etc/pve/pve-root-ca.pem "
+                         "on the server"));
         }
     }
     for (const Group &group : castle.groups) {
@@ -63,7 +63,8 @@ void checkConnections(const Castle &castle, Findings &findings)
                 if (provider != providers.cend() && provider->bridges.value(network).isEmpty()) {
                     findings.error("bridge-missing",
                         {u"providers"_s, host.provider, u"bridges"_s},
-                        Text::tr("“%1” is used by “%2”, and there is no bridge for it here")
+                        Text::tr("Network “%1” is used by group “%2”, but this provider has no "
+                                 "bridge for it")
                             .arg(network, group.key),
                         {},
                         addBridge(castle, host.provider, network));

@@ -14,28 +14,29 @@ std::span<const FailureSignature> proxmoxFailures()
             QT_TRANSLATE_NOOP(
                 "castello::Diagnosis", "The host's processor does not offer virtualisation."),
             QT_TRANSLATE_NOOP("castello::Diagnosis",
-                "Switch on VT-x or AMD-V in the host's firmware; of a host that is a VM itself, "
-                "allow "
+                "Enable VT-x or AMD-V in the host's firmware. If the host is itself a VM, enable "
                 "nested virtualisation.")},
         {{StepKind::StartVm},
             "[Cc]annot allocate memory|cannot set up guest memory",
             QT_TRANSLATE_NOOP(
-                "castello::Diagnosis", "The host has not enough free memory for this VM."),
+                "castello::Diagnosis", "The host does not have enough free memory for this VM."),
             QT_TRANSLATE_NOOP("castello::Diagnosis",
-                "Stop something there, or give the machine less memory or another host.")},
+                "Stop other workloads on the host, give the machine less memory, or place it on "
+                "another host.")},
         {{StepKind::EnsureImage},
             "unable to resolve host|[Nn]ame resolution|download failed: exit code 4",
-            QT_TRANSLATE_NOOP(
-                "castello::Diagnosis", "The host does not reach the internet, or has no DNS."),
             QT_TRANSLATE_NOOP("castello::Diagnosis",
-                "Fix that, or set “imageTransfer: upload”: then this computer fetches the "
-                "image.")},
+                "The host cannot reach the internet, or cannot resolve DNS names."),
+            QT_TRANSLATE_NOOP("castello::Diagnosis",
+                "Fix the host's network, or set “imageTransfer: upload” so that this computer "
+                "downloads the image.")},
         {{StepKind::EnsureImage},
             "download failed: exit code 5|certificate",
             QT_TRANSLATE_NOOP("castello::Diagnosis",
-                "Something between the host and the internet shows a certificate of its own."),
+                "A proxy or firewall between the host and the internet presents its own "
+                "certificate."),
             QT_TRANSLATE_NOOP("castello::Diagnosis",
-                "Have the host trust that authority, or set “imageTransfer: upload”.")},
+                "Make the host trust the CA of that certificate, or set “imageTransfer: upload”.")},
     };
     return known;
 }

@@ -26,7 +26,7 @@ void checkDevices(
         if (mappings.size() > most) {
             findings.error("device-mapping",
                 path,
-                Text::tr("A VM can have at most %1 such devices").arg(most));
+                Text::tr("A VM can have at most %1 devices of this type (PCI or USB)").arg(most));
         }
         for (const QString &mapping : mappings) {
             if (!form.match(mapping).hasMatch()) {

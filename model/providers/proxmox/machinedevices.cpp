@@ -82,11 +82,11 @@ QList<AttributeChange> deviceDrift(const Hardware &wanted, const ObservedVm &vm)
 QString obstacleToLiveMigration(const ObservedVm &vm)
 {
     if (!vm.proxmox.devices.isEmpty()) {
-        return Text::tr("it has a PCI or USB device");
+        return Text::tr("the VM has a PCI or USB device");
     }
     const QString type = vm.proxmox.cpuType.section(u',', 0, 0);
     return type == u"host" || type == u"max"
-        ? Text::tr("its CPU type “%1” depends on the processor of the host").arg(type)
+        ? Text::tr("the VM's CPU type “%1” depends on the processor of the host").arg(type)
         : QString();
 }
 

@@ -70,7 +70,7 @@ Result<Addition> importProvider(
     static const QRegularExpression name(uR"(\A[A-Za-z0-9]([A-Za-z0-9_-]*[A-Za-z0-9])?\z)"_s);
     if (!name.match(key).hasMatch()) {
         return failure(ErrorCode::InvalidInput,
-            Text::tr("“%1” cannot be a provider's name; take letters, digits and hyphens")
+            Text::tr("“%1” is not a valid provider name; use letters, digits and hyphens")
                 .arg(key));
     }
     if (const QString missing = whatIsMissing(provider); !missing.isEmpty()) {

@@ -28,8 +28,7 @@ void checkProviderNames(const Castle &castle, Findings &findings)
                   findings.error("provider-names",
                       at,
                       QCoreApplication::translate("castello::Validate",
-                          "Nothing in Proxmox can be called “%1”; write the name as Proxmox shows "
-                          "it")
+                          "“%1” is not a valid name in Proxmox; enter the name as Proxmox shows it")
                           .arg(name));
               }
           };

@@ -121,14 +121,14 @@ void addDiskNotes(PlanDraft &draft, const QList<Machine> &machines)
     for (const Machine &machine : machines) {
         const ObservedVm vm = draft.ownership.ours.value(machine.id);
         for (const QString &disk : surplusDisks(machine, vm)) {
-            draft.plan.notes.append(
-                Text::tr("%1 has the disk %2 (%3), which the castle does not ask for; it stays")
+            draft.plan.notes.append(Text::tr(
+                "%1 has the disk %2 (%3), which is not in the castle file; the disk is kept")
                     .arg(machine.name, disk, vm.disks.value(disk).toString()));
         }
         for (const QString &volume : vm.proxmox.unusedDisks) {
             draft.plan.notes.append(
-                Text::tr("%1 has the unused disk %2, which keeps its room until you remove it "
-                         "under Hardware, or the machine goes")
+                Text::tr("%1 has the unused disk %2, which takes up space until you remove it "
+                         "under Hardware in Proxmox, or the machine is destroyed")
                     .arg(machine.name, volume));
         }
         for (const DiskMatch &disk : matchDisks(machine, vm)) {
@@ -140,7 +140,7 @@ void addDiskNotes(PlanDraft &draft, const QList<Machine> &machines)
     }
     if (!larger.isEmpty()) {
         draft.plan.notes.append(
-            Text::tr("disks never shrink, so that these stay larger than the castle says: %1")
+            Text::tr("disks cannot shrink, so these stay larger than the castle specifies: %1")
                 .arg(larger.join(", "_L1)));
     }
 }
@@ -165,7 +165,7 @@ void addKeptValueNotes(PlanDraft &draft, const QString &key, const QList<Machine
             const NetworkAttachment found
                 = vm.proxmox.attachments.value(card.mac.toString(), wanted);
             if (found != wanted && vm.address == machine.address()) { // a new address moves it
-                kept[Text::tr("the network %1 is on %2, the castle says %3")
+                kept[Text::tr("the network %1 is on the bridge %2, but the castle specifies %3")
                          .arg(card.network, attachmentText(found), attachmentText(wanted))]
                     .append(machine.name);
             }
@@ -174,7 +174,7 @@ void addKeptValueNotes(PlanDraft &draft, const QString &key, const QList<Machine
         if (!vm.storages.isEmpty() && !vm.storages.contains(storage)
             && !(isCloned(draft, vm.host) && provider.linkedClone.value_or(true)
                 && machine.dataDisks.isEmpty())) {
-            kept[Text::tr("the disks are on %1, the castle says %2")
+            kept[Text::tr("the disks are on the storage %1, but the castle specifies %2")
                      .arg(vm.storages.join(", "_L1), storage)]
                 .append(machine.name);
         }
@@ -182,7 +182,7 @@ void addKeptValueNotes(PlanDraft &draft, const QString &key, const QList<Machine
             const QString wanted = storageOf(provider, machine, disk.volume);
             const QString found = vm.proxmox.diskStorages.value(disk.place, wanted);
             if (!disk.volume.isEmpty() && found != wanted && vm.storages.contains(storage)) {
-                kept[Text::tr("the disk %1 is on %2, the castle says %3")
+                kept[Text::tr("the disk %1 is on the storage %2, but the castle specifies %3")
                          .arg(disk.volume, found, wanted)]
                     .append(machine.name);
             }
@@ -197,14 +197,15 @@ void addKeptValueNotes(PlanDraft &draft, const QString &key, const QList<Machine
                 .append(machine.name);
         }
         if (!vm.id.isEmpty() && vm.pool != provider.pool && !vm.pool.isEmpty()) {
-            kept[Text::tr("the pool is %1, the castle says %2").arg(vm.pool, provider.pool)].append(
-                machine.name);
+            kept[Text::tr("the VM's resource pool is %1, but the castle specifies %2")
+                     .arg(vm.pool, provider.pool)]
+                .append(machine.name);
         }
     }
     for (const auto &[difference, names] : kept.asKeyValueRange()) {
-        draft.plan.notes.append(Text::tr(
-            "existing VMs keep the old value (%1): %2. Change them in Proxmox; only new VMs "
-            "get the castle's value")
+        draft.plan.notes.append(
+            Text::tr("existing VMs (%1) keep the old value of a setting: %2. Change them in "
+                     "Proxmox; only new VMs get the castle's value")
                 .arg(names.join(", "_L1), difference));
     }
 }
@@ -218,8 +219,8 @@ void addHaNote(PlanDraft &draft, const QList<Machine> &machines)
         }
     }
     if (!names.isEmpty()) {
-        draft.plan.notes.append(Text::tr(
-            "these are under HA, so that the HA manager is asked to stop and start them: %1")
+        draft.plan.notes.append(Text::tr("these machines are managed by Proxmox HA, so Castello "
+                                         "stops and starts them through the HA manager: %1")
                 .arg(names.join(", "_L1)));
     }
 }
@@ -323,7 +324,7 @@ public:
                     .arg(machine.name));
         }
         return vm.proxmox.hasSnapshots && std::ranges::any_of(vm.storages, isLocal)
-            ? Text::tr("it has snapshots on local storage")
+            ? Text::tr("the VM has snapshots on local storage")
             : obstacleToLiveMigration(vm);
     }
 

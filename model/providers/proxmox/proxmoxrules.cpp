@@ -18,7 +18,7 @@ constexpr std::array kEntries = std::to_array<RuleEntry>({
         Severity::Error,
         "Proxmox VE",
         QT_TRANSLATE_NOOP(
-            "castello::RuleCatalogue", "a used network without a bridge at a provider")},
+            "castello::RuleCatalogue", "a network in use that has no bridge on a provider")},
     {"cpu-type",
         Severity::Error,
         "Talos",
@@ -28,47 +28,49 @@ constexpr std::array kEntries = std::to_array<RuleEntry>({
         Severity::Error,
         "Proxmox VE",
         QT_TRANSLATE_NOOP("castello::RuleCatalogue",
-            "a device that is not a resource mapping, or too many devices")},
+            "a PCI or USB device that is not a resource mapping, or too many devices on a VM")},
     {"linked-clone-unused",
         Severity::Warning,
         "Proxmox VE",
-        QT_TRANSLATE_NOOP("castello::RuleCatalogue", "linked clones of no template")},
+        QT_TRANSLATE_NOOP("castello::RuleCatalogue", "linkedClone set without a template")},
     {"provider-authority",
         Severity::Error,
         "Proxmox VE",
-        QT_TRANSLATE_NOOP("castello::RuleCatalogue", "text that is no certificate")},
+        QT_TRANSLATE_NOOP("castello::RuleCatalogue", "a value that is not a certificate")},
     {"provider-fingerprint",
         Severity::Error,
         "Proxmox VE",
-        QT_TRANSLATE_NOOP("castello::RuleCatalogue", "text that is no SHA-256 fingerprint")},
+        QT_TRANSLATE_NOOP("castello::RuleCatalogue", "a value that is not a SHA-256 fingerprint")},
     {"provider-names",
         Severity::Error,
         "Proxmox VE",
         QT_TRANSLATE_NOOP("castello::RuleCatalogue",
-            "a pool, storage, bridge or host called as nothing in Proxmox can be")},
+            "a pool, storage, bridge or host name that is not valid in Proxmox")},
     {"provider-url",
         Severity::Error,
         "Proxmox VE",
-        QT_TRANSLATE_NOOP("castello::RuleCatalogue", "an address that is not https://")},
+        QT_TRANSLATE_NOOP("castello::RuleCatalogue",
+            "a Proxmox server address that does not start with https://")},
     {"template-and-image",
         Severity::Error,
         "Proxmox VE",
-        QT_TRANSLATE_NOOP(
-            "castello::RuleCatalogue", "a template, and an image that would not be used")},
+        QT_TRANSLATE_NOOP("castello::RuleCatalogue",
+            "Talos image settings that have no effect when machines are cloned from a template")},
     {"template-name",
         Severity::Error,
         "Proxmox VE",
         QT_TRANSLATE_NOOP(
-            "castello::RuleCatalogue", "text that is neither name nor VMID of a template")},
+            "castello::RuleCatalogue", "a value that is not a valid template name or VMID")},
     {"template-one-host",
         Severity::Error,
         "Proxmox VE",
-        QT_TRANSLATE_NOOP(
-            "castello::RuleCatalogue", "a template by VMID, and machines on other hosts")},
+        QT_TRANSLATE_NOOP("castello::RuleCatalogue",
+            "a template specified by VMID, with machines on other hosts")},
     {"vmids-bounds",
         Severity::Error,
         "Proxmox VE",
-        QT_TRANSLATE_NOOP("castello::RuleCatalogue", "VMIDs that Proxmox does not have")},
+        QT_TRANSLATE_NOOP(
+            "castello::RuleCatalogue", "VMIDs outside the range that Proxmox allows")},
     {"vmids-overlap",
         Severity::Error,
         "Proxmox VE",
@@ -76,7 +78,8 @@ constexpr std::array kEntries = std::to_array<RuleEntry>({
     {"vmids-too-few",
         Severity::Error,
         "Proxmox VE",
-        QT_TRANSLATE_NOOP("castello::RuleCatalogue", "a VMID range smaller than the count")},
+        QT_TRANSLATE_NOOP(
+            "castello::RuleCatalogue", "a VMID range smaller than the group's number of machines")},
 });
 
 /// QEMU's types that lack what x86-64-v2 asks for (SSE 4.2, POPCNT), and what Proxmox calls its
@@ -112,7 +115,7 @@ void checkProcessors(const Castle &castle, Findings &findings)
                 path,
                 Text::tr("Talos does not run on a processor like %1").arg(group.proxmox.cpuType),
                 {},
-                quickfix::remove(path, Text::tr("Use the default type")));
+                quickfix::remove(path, Text::tr("Use the default CPU type")));
         }
     }
 }

@@ -40,12 +40,11 @@ void refuseBoth(const QStringList &path, const QString &key, Findings &findings)
     const QStringList other = path + QStringList {key};
     findings.error("template-and-image",
         other,
-        Text::tr(
-            "The machines are cloned from a template, so that “%1” has no meaning; remove one of "
-            "the two")
+        Text::tr("The machines are cloned from a template, so “%1” has no effect; remove either "
+                 "that setting or the template")
             .arg(key),
         {},
-        quickfix::remove(other, Text::tr("Remove “%1”").arg(key)));
+        quickfix::remove(other, Text::tr("Remove the “%1” setting").arg(key)));
 }
 
 void checkTemplate(
@@ -59,18 +58,18 @@ void checkTemplate(
     if (!name.match(provider.templateVm).hasMatch()) {
         findings.error("template-name",
             place,
-            Text::tr("“%1” cannot be the name of a template; write its name, or its "
-                     "VMID")
+            Text::tr("“%1” is not a valid template name; enter the template's name or VMID")
                 .arg(provider.templateVm));
     }
     const QStringList hosts = usedHosts(castle, key);
     if (digits.match(provider.templateVm).hasMatch() && hosts.size() > 1) {
         findings.error("template-one-host",
             place,
-            Text::tr("VMID %1 is on one host, and there are machines on %2")
+            Text::tr(
+                "The template with VMID %1 exists on only one host, but there are machines on %2")
                 .arg(provider.templateVm, hosts.join(u", "_s)),
-            Text::tr("a clone comes to be where its template is: make one on each of "
-                     "these hosts, and write the name that all of them have"));
+            Text::tr("a clone is created on the host of its template. Create a template with the "
+                     "same name on each of these hosts, and refer to it by name"));
     }
     if (provider.image != ImagePath::Auto) {
         refuseBoth(path, u"image"_s, findings);
@@ -92,7 +91,7 @@ void checkTemplates(const Castle &castle, Findings &findings)
             const QStringList path {u"providers"_s, key, u"linkedClone"_s};
             findings.warning("linked-clone-unused",
                 path,
-                Text::tr("Without a template nothing is cloned"),
+                Text::tr("This setting has no effect without a VM template"),
                 {},
                 quickfix::remove(path, Text::tr("Remove “linkedClone”")));
         }

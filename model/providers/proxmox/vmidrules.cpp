@@ -30,8 +30,9 @@ quickfix::Fix takeFreeVmids(const Castle &castle, const QString &group)
     Castle after = castle;
     Group &changed = *groupAt(after, group);
     changed.proxmox.vmids = grownVmids(castle, changed, std::max(changed.count, 1));
-    return quickfix::ifChanged(
-        Text::tr("Use %1-%2").arg(changed.proxmox.vmids.first).arg(changed.proxmox.vmids.last),
+    return quickfix::ifChanged(Text::tr("Use VMIDs %1-%2")
+                                   .arg(changed.proxmox.vmids.first)
+                                   .arg(changed.proxmox.vmids.last),
         castle,
         after);
 }
@@ -48,7 +49,7 @@ void checkVmids(const Castle &castle, Findings &findings)
         if (group.proxmox.vmids.first < kFirstVmid || group.proxmox.vmids.last > kLastVmid) {
             findings.error("vmids-bounds",
                 path,
-                Text::tr("Proxmox has VMIDs from %1 to %2").arg(kFirstVmid).arg(kLastVmid),
+                Text::tr("Proxmox allows VMIDs from %1 to %2").arg(kFirstVmid).arg(kLastVmid),
                 {},
                 takeFreeVmids(castle, group.key));
         }
@@ -65,7 +66,7 @@ void checkVmids(const Castle &castle, Findings &findings)
             if (overlap && shareAProvider(group, other)) {
                 findings.error("vmids-overlap",
                     path,
-                    Text::tr("“%1” has VMID %2 as well; take ranges that do not meet")
+                    Text::tr("Group “%1” also uses VMID %2; use ranges that do not overlap")
                         .arg(other.key)
                         .arg(std::max(group.proxmox.vmids.first, other.proxmox.vmids.first)),
                     {},

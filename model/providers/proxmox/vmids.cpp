@@ -60,8 +60,8 @@ Result<void> placeMachines(PlanDraft &draft, const QString &provider)
         if (!vmid) {
             return failure(ErrorCode::Conflict,
                 QCoreApplication::translate("castello::Planner",
-                    "every VMID from %1 to %2 is taken, so there is none for %3; make “vmids” of "
-                    "group “%4” larger")
+                    "every VMID from %1 to %2 is in use, so none is left for %3; extend “vmids” of "
+                    "group “%4”")
                     .arg(machine.proxmox.vmids.first)
                     .arg(machine.proxmox.vmids.last)
                     .arg(machine.name, machine.groupKey));

@@ -84,7 +84,7 @@ bool CanvasGestures::beginPlacing(const QString &key)
     begin(path, [this, path](const QString &target) -> Result<Addition> {
         const auto host = hostAt(target);
         if (!host) {
-            return failure(ErrorCode::InvalidInput, tr("Drop it on a host"));
+            return failure(ErrorCode::InvalidInput, tr("Drop the item on a host"));
         }
         auto change = placeOnHost(m_canvas->session()->castle(), path, *host);
         return change ? Result<Addition>(Addition {*change, path})

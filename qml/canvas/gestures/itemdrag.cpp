@@ -67,8 +67,9 @@ QString ItemDrag::name() const
     if (m_kind == Kind::Resize) {
         return Text::tr("Resize %1", "undo").arg(m_first.title);
     }
-    return m_keys.size() == 1 ? Text::tr("Move %1", "undo").arg(m_first.title)
-                              : Text::tr("Move %Ln item(s)", "undo", int(m_keys.size()));
+    return m_keys.size() == 1
+        ? Text::tr("Move %1 in the diagram", "undo").arg(m_first.title)
+        : Text::tr("Move %Ln item(s) in the diagram", "undo", int(m_keys.size()));
 }
 
 QPointF ItemDrag::aligned(const QPointF &distance)

@@ -76,7 +76,7 @@ void CanvasViewModel::layoutAutomatically()
 {
     CanvasLayout layout = m_session->layout();
     layout.positions.removeIf([](const auto &entry) { return !isNotePath(entry.key()); });
-    std::ignore = m_session->changeWithLayout({tr("Lay out automatically", "undo"), {}}, layout);
+    std::ignore = m_session->changeWithLayout({tr("Arrange automatically", "undo"), {}}, layout);
     update();
     zoomToFit();
 }

@@ -15,7 +15,10 @@ QList<Example> examples()
         {u"blog"_s, Text::tr("Hugo blog"), Text::tr("Traefik, HTTPS and Flux")},
         {kFirstExample, Text::tr("Home lab"), Text::tr("Three hosts, with backups")},
         {u"media"_s, Text::tr("Media server"), Text::tr("GPU, Tailscale, raw disk")},
-        {u"hybrid"_s, Text::tr("Home and AWS"), Text::tr("One castle, two targets"), u"cloud"_s},
+        {u"hybrid"_s,
+            Text::tr("Home and AWS"),
+            Text::tr("One castle for both providers"),
+            u"cloud"_s},
     };
 }
 

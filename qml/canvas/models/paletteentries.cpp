@@ -54,7 +54,7 @@ QList<PaletteEntry> paletteEntries()
             u"network"_s,
             u"network"_s,
             Text::tr("Network"),
-            Text::tr("Addresses for machines, and how they reach the outside."),
+            Text::tr("The IP addresses of the machines, and how they reach other networks."),
             {440, 28}},
         {PaletteKind::Longhorn,
             u"longhorn"_s,
@@ -66,7 +66,7 @@ QList<PaletteEntry> paletteEntries()
             u"loadBalancer"_s,
             u"loadbalancer"_s,
             Text::tr("Load balancer"),
-            Text::tr("MetalLB: gives services addresses of your network."),
+            Text::tr("MetalLB: assigns IP addresses from your network to Services."),
             kService},
         {PaletteKind::Ingress,
             u"ingress"_s,
@@ -90,7 +90,8 @@ QList<PaletteEntry> paletteEntries()
             u"repository"_s,
             u"repository"_s,
             Text::tr("Repository"),
-            Text::tr("A Git repository: for the castle's own files, and for what Flux reads."),
+            Text::tr("A Git repository, for the castle's own files or for the manifests that Flux "
+                     "applies."),
             kService},
         {PaletteKind::App,
             u"app"_s,
@@ -132,15 +133,15 @@ QList<PaletteEntry> paletteEntries()
             u"backups"_s,
             u"backups"_s,
             Text::tr("Backups"),
-            Text::tr(
-                "Copies of the volumes on a NAS or in a bucket: the castle rises with its data."),
+            Text::tr("Backs up the volumes to a NAS or a bucket, so that a redeployed cluster gets "
+                     "its data back."),
             kService},
         {PaletteKind::Cloud,
             u"cloud"_s,
             u"cloud"_s,
             Text::tr("AWS cloud"),
-            Text::tr("A region where the same castle can be deployed, beside the one at home or in "
-                     "its place."),
+            Text::tr("An AWS region where the same castle can be deployed, in addition to your own "
+                     "hosts or instead of them."),
             kService},
         {PaletteKind::Blog,
             u"blog"_s,

@@ -119,7 +119,7 @@ Capacity capacity(const QString &label, const Shares &shares, ToText toText)
     result.text = Text::tr("%1 of %2", "capacity of a host: 12 of 24")
                       .arg(withoutUnit(toText(all), toText(shares.total)), toText(shares.total));
     result.explanation
-        = Text::tr("%1: %2 in all; %3 used by others, %4 by this castle, %5 planned.")
+        = Text::tr("%1: %2 in total; %3 used outside this castle, %4 by this castle, %5 planned.")
               .arg(label,
                   toText(shares.total),
                   toText(others),

@@ -209,11 +209,11 @@ private:
         const int failures = survivableFailures(members.values());
         row.footerTone = failures > 0 ? CanvasLook::Tone::Ok : CanvasLook::Tone::Neutral;
         if (m_there.replica) {
-            row.footer = failures > 0 ? Text::tr("survives %n zone(s)", nullptr, failures)
-                                      : Text::tr("survives no zone");
+            row.footer = failures > 0 ? Text::tr("can lose %n zone(s)", nullptr, failures)
+                                      : Text::tr("no zone redundancy");
         } else {
-            row.footer = failures > 0 ? Text::tr("survives %n host(s)", nullptr, failures)
-                                      : Text::tr("survives no host");
+            row.footer = failures > 0 ? Text::tr("can lose %n host(s)", nullptr, failures)
+                                      : Text::tr("no host redundancy");
         }
     }
 

@@ -47,8 +47,8 @@ QString rangeText(const AddressRange &range)
 QString scheduleText(const Backups &backups)
 {
     static const QRegularExpression daily(uR"(\A\d+ \d+ \* \* \*\z)"_s);
-    return (
-        daily.match(backups.schedule).hasMatch() ? Text::tr("daily, keep %1") : Text::tr("keep %1"))
+    return (daily.match(backups.schedule).hasMatch() ? Text::tr("daily, keep %1")
+                                                     : Text::tr("keep %1 backups"))
         .arg(backups.retain);
 }
 
@@ -144,7 +144,8 @@ private:
             arrow.line.to = m_scene.indexOf(arrow.to);
             if (arrow.line.from >= 0 && arrow.line.to >= 0) {
                 m_scene.items[arrow.line.from].whereabouts.append(
-                    Text::tr("arrow to %1").arg(m_scene.items.at(arrow.line.to).title));
+                    Text::tr("connected in the diagram by an arrow to %1")
+                        .arg(m_scene.items.at(arrow.line.to).title));
                 m_scene.lines.append(arrow.line);
             }
         }
@@ -354,7 +355,7 @@ private:
         line.end = {Qt::RightEdge, hasVolumes ? std::optional(kFirstPort) : std::nullopt};
         CanvasItem &item = card(path, {0, Cell::kWorkloads}, Hue::Pink, icon, title, detail);
         if (const auto time = m_input.live.forecastOf(path)) {
-            item.lines.append(Text::tr("up about %n min after Flux",
+            item.lines.append(Text::tr("ready about %n min after Flux is installed",
                 nullptr,
                 int(std::chrono::ceil<std::chrono::minutes>(*time).count())));
         }

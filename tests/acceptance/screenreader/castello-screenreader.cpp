@@ -197,7 +197,8 @@ void ScreenReader::everyPanelSaysWhatItIs()
 
 void ScreenReader::everyItemOfTheCastleIsOnTheCanvas()
 {
-    press(u"Bring all into view"_s, u"push button"_s); // the outline has those out of view too
+    press(u"Zoom to fit the whole diagram"_s,
+        u"push button"_s); // the outline has those out of view too
     const QStringList expected = itemsOf(m_castle);
     QVERIFY(expected.size() > 10);
     for (const QString &name : expected) {
@@ -351,7 +352,7 @@ void ScreenReader::deploysAndHearsHowItEnds()
     check();
     for (const auto &[panel, sign] : {std::pair(u"Logs"_s, u"Pause"_s),
              {u"Usage"_s, u"Usage over time*"_s},
-             {u"Failure drills"_s, u"Start the drill"_s}}) {
+             {u"Failure drills"_s, u"Start the failure drill"_s}}) {
         press(panel, u"page tab"_s);
         (void)seen(sign, {});
         check();

@@ -17,3 +17,7 @@ castello_add_test(tst_windowwatchdog FULL ${options} COST 200)
 castello_add_test(tst_realtarget FULL ${options} COST 200)
 castello_add_test(tst_windowcommands FULL ${options} COST 100)
 castello_add_test(tst_blogwindow FULL ${options} COST 40)
+
+# For README: ./dev screenshots
+castello_add_executable(castello-animation castello-animation.cpp)
+target_link_libraries(castello-animation PRIVATE castello_test_window)

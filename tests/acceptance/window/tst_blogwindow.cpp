@@ -65,7 +65,7 @@ private Q_SLOTS:
         openSiteFiles();
         auto *replace = qobject_cast<QCheckBox *>(m_user->see(u"siteFile.Containerfile"_s));
         QVERIFY(replace);
-        QCOMPARE(replace->text(), u"Replace Containerfile"_s);
+        QCOMPARE(replace->text(), u"Replace the file Containerfile"_s);
         replace->click();
         const auto *difference
             = m_user->window().findChild<QPlainTextEdit *>(u"siteFileDifference"_s);

@@ -231,7 +231,7 @@ private Q_SLOTS:
         QVERIFY(canvas()->session()->change(
             {{}, {{u"sources.imageFactory"_s, u"https://127.0.0.1:1"_s}}}));
         QTest::keyClick(m_driver->see(u"field.extensions"_s), Qt::Key_Down, Qt::AltModifier);
-        QTRY_VERIFY(m_driver->textOf(u"extensionSource"_s).contains(u"did not answer"));
+        QTRY_VERIFY(m_driver->textOf(u"extensionSource"_s).contains(u"did not respond"));
         QTest::keyClicks(m_driver->see(u"extensionSearch"_s), u"zfs"_s);
         QTest::keyClick(m_driver->see(u"extensionList"_s), Qt::Key_Home);
         QTest::keyClick(m_driver->see(u"extensionList"_s), Qt::Key_Space);

@@ -76,7 +76,7 @@ private Q_SLOTS:
     {
         m_user->command(u"save all"_s);
         m_user->choosePath(QDir::homePath());
-        m_user->waitForText(u"exportMessage"_s, u"The files are in"_s);
+        m_user->waitForText(u"exportMessage"_s, u"The generated files are in"_s);
         QVERIFY(contentOf(home(u"generated-lab/infrastructure/talos/machines/worker-1.sops.yaml"_s))
                 .contains("ENC["));
     }
@@ -115,7 +115,7 @@ private Q_SLOTS:
     void runsUpkeep()
     {
         m_user->command(u"upkeep"_s);
-        m_user->waitForText(u"maintenanceMessage"_s, u"Nothing is due"_s);
+        m_user->waitForText(u"maintenanceMessage"_s, u"No scheduled maintenance is due"_s);
     }
 
     void managesTheKeyStore()
@@ -150,7 +150,7 @@ private Q_SLOTS:
     void refusesToRecoverAHealthyEtcd()
     {
         m_user->command(u"recover etcd"_s);
-        m_user->waitForText(u"maintenanceMessage"_s, u"majority"_s);
+        m_user->waitForText(u"maintenanceMessage"_s, u"has quorum and needs no recovery"_s);
         QVERIFY(!m_user->see(u"recoverDialog"_s));
     }
 
@@ -184,7 +184,8 @@ private Q_SLOTS:
         m_user->press(u"formAccept"_s);
         m_user->waitForText(u"impact.cost"_s, u"a month"_s);
         m_user->press(u"consentGo"_s);
-        m_user->waitForText(u"moveMessage"_s, u"now runs as tazlab-cloud"_s);
+        m_user->waitForText(
+            u"moveMessage"_s, u"now runs on the new provider, under the name tazlab-cloud"_s);
         const LabStatus status = await(lab().status({})).value();
         QVERIFY(!std::ranges::contains(status.vms, 400, &LabVm::vmid));
         QVERIFY(!status.aws.isEmpty());
@@ -199,7 +200,7 @@ private Q_SLOTS:
         m_user->fill(u"adoptVm"_s, u"450"_s);
         m_user->press(u"formAccept"_s);
         m_user->press(u"adoptGo"_s);
-        m_user->waitForText(u"maintenanceMessage"_s, u"VM 450 is controlplane-1"_s);
+        m_user->waitForText(u"maintenanceMessage"_s, u"VM 450 is now machine controlplane-1"_s);
     }
 };
 

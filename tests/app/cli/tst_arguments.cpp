@@ -3,7 +3,10 @@
 #include "app/cli/arguments.h"
 #include "app/cli/commandhelp.h"
 #include "tests/support/places.h"
+#include "tests/support/sourcetree.h"
 
+#include <QProcess>
+#include <QRegularExpression>
 #include <QTest>
 
 namespace tst_arguments {
@@ -13,6 +16,12 @@ using namespace castello::test;
 using namespace castello::cli;
 using namespace Qt::StringLiterals;
 
+/// The arguments of a shell command that has only simple quotes.
+static QStringList wordsOf(QString line)
+{
+    return QProcess::splitCommand(line.replace(u'\'', u'"')).mid(1);
+}
+
 class TestArguments : public QObject
 {
     Q_OBJECT
@@ -21,6 +30,9 @@ private Q_SLOTS:
     void refusesWithTheRemedy_data();
     void refusesWithTheRemedy();
     void everyCommandHasAHelpPage();
+    void theHelpBeginsWithFiveCommandsAndFitsATerminal();
+    void everyExampleIsAccepted();
+    void everyCommandInTheManualIsAccepted();
     void everyOptionBelongsToACommand();
 };
 
@@ -42,7 +54,7 @@ void TestArguments::refusesWithTheRemedy_data()
     QTest::addColumn<QString>("line");
     QTest::addColumn<QString>("words");
     QTest::newRow("no command") << u"--json"_s << u"castello help"_s;
-    QTest::newRow("no such command") << u"explode"_s << u"“explode” is no command"_s;
+    QTest::newRow("no such command") << u"explode"_s << u"“explode” is not a command"_s;
     QTest::newRow("a file of another kind") << sourcePath(u"README.md"_s) << u".castle.yaml"_s;
     QTest::newRow("a castle without a display")
         << sourcePath(u"resources/samples/tazlab.castle.yaml"_s) << u"“castello validate "_s;
@@ -71,12 +83,58 @@ void TestArguments::everyCommandHasAHelpPage()
     for (const CommandHelp &command : commandHelp()) {
         QCOMPARE(findCommand(command.name.split(u' ')), &command);
         const QString text = commandText(command);
-        QVERIFY(text.contains(command.description));
+        QVERIFY2(command.description.endsWith(u'.'), qPrintable(command.name));
+        QVERIFY(text.simplified().contains(command.description));
         for (const QString &option : command.options) {
             QVERIFY2(text.contains(u"  --"_s + option), qPrintable(text));
         }
-        QVERIFY(usageText().contains(command.description));
+        QVERIFY2(text.contains(u"\nExamples:\n  # ") && text.contains(u"\nExit codes:\n  0  "),
+            qPrintable(text));
+        QVERIFY(usageText().contains(command.summary));
     }
+}
+
+void TestArguments::theHelpBeginsWithFiveCommandsAndFitsATerminal()
+{
+    QStringList first;
+    for (const CommandHelp &command : commandGroups().first().commands) {
+        first << command.name;
+    }
+    QCOMPARE(first.join(u' '), u"rehearse new validate plan deploy"_s);
+    for (const QString &line : usageText().split(u'\n')) {
+        QVERIFY2(line.size() <= 80, qPrintable(line));
+    }
+}
+
+void TestArguments::everyExampleIsAccepted()
+{
+    for (const CommandHelp &command : commandHelp()) {
+        for (const CommandExample &example : command.examples) {
+            const QString line = command.commandLine(example);
+            const auto arguments = parseArguments(wordsOf(line));
+            QVERIFY2(arguments && arguments->command == command.name, qPrintable(line));
+        }
+    }
+}
+
+/// The commands in the code blocks of README and the manual, up to a pipe, redirection or comment.
+void TestArguments::everyCommandInTheManualIsAccepted()
+{
+    static const QRegularExpression command(
+        uR"(^\s*(?:\$ )?(castello [a-z].*?)(?: +[|>#<].*)?$)"_s);
+    int count = 0;
+    const QStringList pages = sourceFiles({u"docs"_s}, {u"*.md"_s}) << u"README.md"_s;
+    for (const QString &page : pages) {
+        for (const QString &line : linesOf(page)) {
+            const auto match = command.match(line);
+            if (!match.hasMatch() || match.captured(1).startsWith(u"castello help")) {
+                continue;
+            }
+            ++count;
+            QVERIFY2(parseArguments(wordsOf(match.captured(1))), qPrintable(page + u": "_s + line));
+        }
+    }
+    QVERIFY(count > 100);
 }
 
 void TestArguments::everyOptionBelongsToACommand()

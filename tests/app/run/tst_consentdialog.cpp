@@ -123,11 +123,11 @@ void TestConsentDialog::tellsWhatBecomesOfEachVolume()
     ReviewSheet dialog(plan, ImpactBasis(), Place::Providers, 1);
     QVERIFY(dialog.height() <= dialog.screen()->availableGeometry().height());
     dialog.open();
-    QCOMPARE(test::labelsIn(&dialog).count(u"shop/data\n2GiB, is backed up"), 40);
+    QCOMPARE(test::labelsIn(&dialog).count(u"shop/data\n2GiB, the volume is backed up"), 40);
 
     auto *waiver = dialog.findChild<QCheckBox *>(u"consentWithoutData"_s);
     waiver->click();
-    QTRY_COMPARE(test::labelsIn(&dialog).count(u"2GiB, has no backup and is lost"), 40);
+    QTRY_COMPARE(test::labelsIn(&dialog).count(u"2GiB, the volume has no backup and is lost"), 40);
     CASTELLO_SAYS(test::labelsIn(&dialog), u"lose data");
     QVERIFY(dialog.plan().steps.last().kind == StepKind::ListVolumes);
     waiver->click();

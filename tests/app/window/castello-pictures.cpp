@@ -18,11 +18,14 @@
 #include "qml/canvas/models/examples.h"
 #include "qml/theme/theme.h"
 #include "tests/app/providers/proxmox/providerpicture.h"
+#include "tests/app/window/windowpicture.h"
 
 #include <QApplication>
 #include <QDeadlineTimer>
+#include <QDropEvent>
 #include <QElapsedTimer>
-#include <QPainter>
+#include <QFileInfo>
+#include <QMimeData>
 #include <QTabBar>
 #include <QTest>
 
@@ -70,6 +73,11 @@ bool rehearseUntil(Workspace *workspace, int machines)
     return running(workspace) >= machines;
 }
 
+bool hasDrillEnded(const MainWindow &window)
+{
+    return window.findChild<QWidget *>(u"drillStart"_s)->isEnabled();
+}
+
 void drill(MainWindow &window, bool toItsEnd)
 {
     Workspace *workspace = window.workspace();
@@ -82,24 +90,30 @@ void drill(MainWindow &window, bool toItsEnd)
     window.findChild<MessageArea *>()->dismiss(u"runOutcome"_s);
     window.actionRegistry()->action(u"drill.power-cut"_s)->trigger();
     waitFor([=] { return workspace->live.attentionCount() > 0; });
-    waitFor([&] { return !toItsEnd || window.findChild<QWidget *>(u"drillStart"_s)->isEnabled(); });
+    waitFor([&] { return !toItsEnd || hasDrillEnded(window); });
 }
 
-/// With any open dialog in its middle.
+/// As a file manager does it. The window then imports the file.
+bool dropFile(MainWindow &window, const QString &path)
+{
+    QMimeData files;
+    files.setUrls({QUrl::fromLocalFile(QFileInfo(path).absoluteFilePath())});
+    QDragEnterEvent enter({}, Qt::CopyAction, &files, Qt::LeftButton, {});
+    QDropEvent drop({}, Qt::CopyAction, &files, Qt::LeftButton, {});
+    QCoreApplication::sendEvent(&window, &enter);
+    QCoreApplication::sendEvent(&window, &drop);
+    return QTest::qWaitFor([] { return test::openDialog() != nullptr; }, 60'000);
+}
+
 bool savePicture(MainWindow &window, const QString &file)
 {
     letItSettle();
-    QPixmap picture = window.grab();
-    if (QWidget *dialog = QApplication::activeModalWidget()) {
-        QPainter painter(&picture);
-        painter.fillRect(window.rect(), QColor(0, 0, 0, 90));
-        painter.drawPixmap(window.rect().center() - dialog->rect().center(), dialog->grab());
-    }
-    return picture.save(file);
+    return test::grabWithDialog(window).save(file);
 }
 
-/// `deployed`, `drill:WHEN`, `select:PATH`, `set:PATH=YAML`, `tab:INDEX` of the inspector,
-/// `do:COMMAND`, `size:WxH`, `save:FILE`, `close` for a dialog, or a panel.
+/// `deployed`, `drill:WHEN`, `drilled`, `select:PATH`, `set:PATH=YAML`, `tab:INDEX` of the
+/// inspector, `do:COMMAND`, `size:WxH`, `save:FILE`, `drop:FILE`, `type:TEXT` and `close` for a
+/// dialog, or a panel.
 bool takeStep(MainWindow &window, const QString &step)
 {
     const QString verb = step.section(u':', 0, 0);
@@ -114,6 +128,10 @@ bool takeStep(MainWindow &window, const QString &step)
         window.findChild<Workbench *>()->conceal(u"run"_s);
     } else if (verb == u"drill") {
         drill(window, value == u"after");
+    } else if (verb == u"drilled") {
+        return QTest::qWaitFor(
+            [&] { return hasDrillEnded(window) && workspace->live.attentionCount() == 0; },
+            300'000);
     } else if (verb == u"select") {
         workspace->selection.select(value);
     } else if (verb == u"set") {
@@ -130,8 +148,12 @@ bool takeStep(MainWindow &window, const QString &step)
         letItSettle();
     } else if (verb == u"save") {
         return savePicture(window, value);
-    } else if (verb == u"close" && QApplication::activeModalWidget() != nullptr) {
-        QApplication::activeModalWidget()->close();
+    } else if (verb == u"drop") {
+        return dropFile(window, value);
+    } else if (verb == u"type" && test::openDialog() != nullptr) {
+        QTest::keyClicks(test::openDialog()->focusWidget(), value);
+    } else if (verb == u"close" && test::openDialog() != nullptr) {
+        test::openDialog()->close();
     } else if (Workbench::panelIds().contains(step)) {
         window.findChild<Workbench *>()->reveal(step);
     } else {

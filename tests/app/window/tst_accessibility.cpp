@@ -279,7 +279,7 @@ void TestAccessibility::aLivingCastleSaysHowItIs()
     test::playNews(m_window->workspace(), first);
     test::playNews(m_window->workspace(), test::failureOf(first, u"machine/worker-1"_s));
     QAccessible::installUpdateHandler(before);
-    QCOMPARE(announced, u"1 thing needs attention."_s);
+    QCOMPARE(announced, u"1 item needs attention."_s);
     m_window->workspace()->selection.select(u"groups.worker.machines.worker-1"_s);
     for (const QString &dock :
         {u"health"_s, u"events"_s, u"logs"_s, u"usage"_s, u"drills"_s, u"inspector"_s}) {

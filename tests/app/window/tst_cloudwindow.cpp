@@ -81,16 +81,16 @@ private Q_SLOTS:
             return texts.join(u'\n');
         };
         CASTELLO_SAYS(factsAbout(u"groups.worker.machines.worker-1"_s), u"198.18.0.");
-        CASTELLO_SAYS(factsAbout(u"providers.cloud.hosts.a"_s), u"6 drawn here");
+        CASTELLO_SAYS(factsAbout(u"providers.cloud.hosts.a"_s), u"6 in this castle");
         CASTELLO_SAYS(factsAbout({}), u".elb.eu-central-1.");
-        CASTELLO_SAYS(drillObstacle(workspace), u"no drills in a cloud");
+        CASTELLO_SAYS(drillObstacle(workspace), u"not available in a simulated cloud");
 
         choose(stage, u"Lab (simulated)"_s);
         QTRY_VERIFY_WITH_TIMEOUT(workspace.live.world(), kLong);
         QVERIFY(workspace.live.world()->ownership.ours.isEmpty());
         const auto *elsewhere = stage.window->findChild<QLabel *>(u"deployedElsewhere"_s);
         QTRY_VERIFY(elsewhere->isVisible());
-        CASTELLO_SAYS(elsewhere->text(), u"Deployed at cloud: about $");
+        CASTELLO_SAYS(elsewhere->text(), u"Deployed on cloud: about $");
     }
 
     void aFailureSuggestsCommandsForItsPlace()

@@ -105,7 +105,7 @@ class TestFirstMinute : public QObject
         QVERIFY(report);
         QTRY_VERIFY_WITH_TIMEOUT(!report->toPlainText().contains(u"report follows"), kLong);
         CASTELLO_SAYS(report->toPlainText(), words);
-        CASTELLO_SAYS(report->toPlainText(), u"End: everything was up");
+        CASTELLO_SAYS(report->toPlainText(), u"End of the failure drill: everything was up");
         awaitHealth();
     }
 
@@ -133,7 +133,8 @@ private Q_SLOTS:
         CASTELLO_SAYS(see<QLabel>(u"consentSum"_s)->text(), u"8 to create.");
         CASTELLO_SAYS(test::labelsIn(see(u"consentDialog"_s)), u"Services\nFlux is installed");
         for (const QLabel *label : see(u"consentDialog"_s)->findChildren<QLabel *>()) {
-            QVERIFY2(!label->text().contains(u"github.com") || label->text().contains(u"stand-in"),
+            QVERIFY2(
+                !label->text().contains(u"github.com") || label->text().contains(u"simulation of"),
                 qPrintable(label->text()));
         }
         click(u"consentGo"_s);
@@ -197,7 +198,8 @@ private Q_SLOTS:
             false); // as behind another window, where only the watch looks
         clickLive(u"now.drill.crash"_s);
         QTRY_VERIFY_WITH_TIMEOUT(canvas().attentionCount() > 0, kLong);
-        awaitReport(u"etcd members: not affected.\nMachines ready: as few as 4 of 5"_s);
+        awaitReport(
+            u"etcd members: the simulated failure caused no downtime.\nMachines ready: 4 of 5 were up at the worst point"_s);
         const CanvasItemsModel *items = canvas().items();
         QTRY_COMPARE_WITH_TIMEOUT(
             items->find(workspace().selection.current())->state, ItemState::Running, kLong);
@@ -206,7 +208,7 @@ private Q_SLOTS:
     void survivesAFullDisk()
     {
         clickLive(u"now.drill.full-disk"_s);
-        awaitReport(u"Health: reported the failure after"_s);
+        awaitReport(u"Health check: reported the simulated failure after"_s);
     }
 
     void showsAPowerCutAndLeadsToItsCause()
@@ -221,7 +223,7 @@ private Q_SLOTS:
         workspace().selection.clear();
         QTest::mouseClick(drawing(), Qt::LeftButton, {}, pointOn(kHost));
         QTRY_VERIFY(see(u"cause.host/home/pve"_s) || see(u"cause.provider/home"_s));
-        CASTELLO_SAYS(test::labelsIn(see(u"health"_s)), u"explains");
+        CASTELLO_SAYS(test::labelsIn(see(u"health"_s)), u"is the cause of");
         m_stage->window->findChild<Workbench *>()->reveal(u"drills"_s);
         awaitReport(u"etcd members: no quorum for"_s);
         QTRY_COMPARE(canvas().attentionCount(), 0);
@@ -230,7 +232,7 @@ private Q_SLOTS:
     void keepsItsAddresses()
     {
         clickLive(u"now.drill.dhcp"_s);
-        awaitReport(u"came back with theirs, which are static"_s);
+        awaitReport(u"kept their static addresses"_s);
     }
 
     void recoversItsEtcd()
@@ -245,7 +247,7 @@ private Q_SLOTS:
         m_stage->window->actionRegistry()->action(u"castle.versions"_s)->trigger();
         const auto isOffered = [this] {
             return std::ranges::contains(m_stage->window->findChildren<QLabel *>(),
-                u"v1.14.19 is available"_s,
+                u"version v1.14.19 is available"_s,
                 &QLabel::text);
         };
         QTRY_VERIFY_WITH_TIMEOUT(isOffered(), kLong);

@@ -76,7 +76,7 @@ private Q_SLOTS:
         drop(path);
         QTRY_VERIFY(page());
         page()->findChild<QAbstractButton *>(u"importAsk"_s)->click();
-        QTRY_VERIFY(says(u"ca, crt and key"_s));
+        QTRY_VERIFY(says(u"lacks ca, crt or key"_s));
     }
 
 private:

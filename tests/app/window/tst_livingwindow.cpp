@@ -243,7 +243,7 @@ private Q_SLOTS:
     {
         workspace().selection.select(u"groups.worker.machines.worker-1"_s);
         command("cluster.restart")->trigger();
-        agree("performOperation", u"While it is down"_s);
+        agree("performOperation", u"Effect on the cluster while the machine is down"_s);
         m_stage->window->close();
         QVERIFY(find<QPushButton>("leaveOperation"));
         find<QMessageBox>("leaveOperationQuestion")->reject();
@@ -265,9 +265,10 @@ private Q_SLOTS:
         find<QDialog>("volumeQuestion")->accept();
         QTRY_VERIFY_WITH_TIMEOUT(find<QInputDialog>("backupQuestion"), kLong);
         find<QInputDialog>("backupQuestion")->accept();
-        agree("performOperation", u"no longer sees what was written since"_s);
-        QTRY_VERIFY_WITH_TIMEOUT(
-            message("operationMessage").startsWith(u"tazlab: Done: Take shop/data back"), kLong);
+        agree("performOperation", u"no longer see data written after the backup"_s);
+        QTRY_VERIFY_WITH_TIMEOUT(message("operationMessage")
+                                     .startsWith(u"tazlab: Done: Restore shop/data to the backup"),
+            kLong);
     }
 
     void remembersOverARestartOfItsOwn()

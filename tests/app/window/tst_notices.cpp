@@ -169,7 +169,7 @@ void TestNotices::theWelcomePageSaysHowToGoBackToTheCastle()
 {
     const QAction *deploy = m_stage->window->actionRegistry()->action(u"run.deploy"_s);
     m_stage->window->showWelcome();
-    QCOMPARE(obstacle(deploy), u"Go back to the castle first"_s);
+    QCOMPARE(obstacle(deploy), u"Leave the welcome page first"_s);
     click(u"backButton"_s);
     m_stage->window->actionRegistry()->action(u"file.close"_s)->trigger();
     QTRY_COMPARE(obstacle(deploy), u"Open a castle first"_s);
@@ -228,7 +228,7 @@ void TestNotices::aRunThatDidNotEndAtTheProvidersIsResumedThere()
     QVERIFY(journal && (*journal)->beginRun({}));
     const RunController &run = m_stage->window->workspace()->run;
     QVERIFY(run.access().place() == Place::Lab && !m_stage->open(text).isEmpty());
-    QVERIFY(said(u"unfinishedRun"_s).contains("at its providers"_L1));
+    QVERIFY(said(u"unfinishedRun"_s).contains("on its real providers"_L1));
     click(u"resumeNow"_s);
     QVERIFY(run.access().place() == Place::Providers);
 }

@@ -147,11 +147,11 @@ void TestRunEnds::aCancelledRunSaysWhatRemainsAndResumes()
     QTRY_VERIFY_WITH_TIMEOUT(!said(u"runReport"_s).isEmpty(), kLong);
     QTRY_VERIFY(said(u"runReport"_s).contains("You cancelled the deploy of tazlab."_L1));
     QVERIFY2(said(u"runReport"_s).contains("remain"_L1), qPrintable(said(u"runReport"_s)));
-    QTRY_VERIFY2(said(u"runOutcome"_s).contains("Resume continues from here"_L1),
+    QTRY_VERIFY2(said(u"runOutcome"_s).contains("Resume continues the deploy from where"_L1),
         qPrintable(said(u"runOutcome"_s)));
     QVERIFY(!said(u"runOutcome"_s).contains("remain"_L1)); // in one place only
     QVERIFY(said(u"runReport"_s).contains("Resume continues"_L1));
-    QCOMPARE(see<QPushButton>(u"resumeNow"_s)->text(), u"Re&sume…"_s);
+    QCOMPARE(see<QPushButton>(u"resumeNow"_s)->text(), u"Re&sume the run…"_s);
 
     click(u"resumeNow"_s);
     click(u"consentGo"_s);
@@ -174,10 +174,10 @@ void TestRunEnds::aFailedRunSaysWhyAndWhatToDo()
     QVERIFY2(said(u"runReport"_s).contains("The lab stopped during the run."_L1),
         qPrintable(said(u"runReport"_s)));
     QVERIFY(said(u"runReport"_s).contains("remain"_L1));
-    QTRY_VERIFY2(said(u"runOutcome"_s).contains("Retry starts a new lab"_L1),
+    QTRY_VERIFY2(said(u"runOutcome"_s).contains("Retry starts the simulated lab again"_L1),
         qPrintable(said(u"runOutcome"_s)));
     QTRY_VERIFY(see(u"resumeNow"_s));
-    QCOMPARE(see<QPushButton>(u"resumeNow"_s)->text(), u"Re&try…"_s);
+    QCOMPARE(see<QPushButton>(u"resumeNow"_s)->text(), u"Re&try the run…"_s);
 
     click(u"runAgain"_s);
     click(u"consentGo"_s);
@@ -232,13 +232,15 @@ void TestRunEnds::addressesThatAnotherCastleHoldsInTheLabAreFreed()
     QVERIFY(!see(u"runReport"_s) && !see(u"runAgain"_s)); // it would deploy the twin
 
     m_window->actionRegistry()->action(u"run.plan"_s)->trigger();
-    QTRY_VERIFY2_WITH_TIMEOUT(said(u"runOutcome"_s).contains("which is not of this castle"_L1),
+    QTRY_VERIFY2_WITH_TIMEOUT(
+        said(u"runOutcome"_s).contains("which does not belong to this castle"_L1),
         qPrintable(said(u"runOutcome"_s)),
         kLong);
     click(u"resetTheLab"_s);
     QVERIFY(see(u"resetTheLab"_s)); // the question may be declined
     click(u"resetLab"_s); // the question that names what is lost
-    QTRY_VERIFY_WITH_TIMEOUT(said(u"runOutcome"_s).contains("The lab is empty."_L1), kLong);
+    QTRY_VERIFY_WITH_TIMEOUT(
+        said(u"runOutcome"_s).contains("The simulated lab is now empty."_L1), kLong);
     deployUntilUnderWay();
 }
 
@@ -249,7 +251,7 @@ void TestRunEnds::closingDuringARunAsks()
     m_window->close();
     auto *question = see<QMessageBox>(u"runningQuestion"_s);
     QVERIFY(question && m_window->isVisible());
-    QVERIFY(question->informativeText().contains("offers to resume it"_L1));
+    QVERIFY(question->informativeText().contains("offers to resume the run"_L1));
     question->reject();
     QTRY_VERIFY(!see(u"runningQuestion"_s));
     QVERIFY(m_window->isVisible() && m_window->workspace()->live.isRunning());

@@ -231,7 +231,7 @@ private Q_SLOTS:
         stage.universe.scheduler.advance(15min);
         QCOMPARE(deployFailure(stage), QString());
         stage.report = stage.lookOnce().report;
-        QCOMPARE(stage.item(u"schedule/snapshots"_s).words, u"none yet"_s);
+        QCOMPARE(stage.item(u"schedule/snapshots"_s).words, u"no snapshot yet"_s);
 
         const Stage::Files files = stage.files();
         QCOMPARE(stage.wait(keepUp(std::make_shared<Cluster>(stage.open()), {})).value().size(), 1);

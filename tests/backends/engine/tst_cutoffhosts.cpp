@@ -87,7 +87,7 @@ void TestCutOffHosts::nothingIsMadeTwice()
     QVERIFY(!plan);
     QCOMPARE(plan.error().code, ErrorCode::Unreachable);
     const QString told = plan.error().toString();
-    QVERIFY2(told.contains(u"runs, but its host pve2 is cut off"_s), qPrintable(told));
+    QVERIFY2(told.contains(u"is running, but its host pve2 is cut off"_s), qPrintable(told));
     const auto refused = m_stage->run(Plan::Purpose::Deploy);
     QVERIFY(refused && !*refused);
     QCOMPARE(world().vms.size(), before);
@@ -110,8 +110,8 @@ void TestCutOffHosts::whatRunsOnIsNotTakenForGone()
     const auto plan = planDeploy(m_stage->castle, seen);
     QVERIFY2(plan, plan ? "" : qPrintable(plan.error().toString()));
     QVERIFY(plan->isEmpty());
-    QVERIFY(
-        plan->noteTexts().join(u'\n').contains(u"worker-2 runs, but its host pve2 is cut off"_s));
+    QVERIFY(plan->noteTexts().join(u'\n').contains(
+        u"worker-2 is running, but its host pve2 is cut off"_s));
 }
 
 /// Of three members one is out of sight: a second one must not go.
@@ -123,7 +123,7 @@ void TestCutOffHosts::whatIsCutOffStillCountsInEtcd()
     m_stage->castle.groups[1].count = 1;
     const auto plan = planDeploy(m_stage->castle, look());
     QVERIFY(!plan);
-    QVERIFY2(plan.error().message.contains(u"majority"_s), qPrintable(plan.error().toString()));
+    QVERIFY2(plan.error().message.contains(u"not a quorum"_s), qPrintable(plan.error().toString()));
 }
 
 void TestCutOffHosts::aDestroyLeavesThemAndSaysSo()
@@ -158,7 +158,7 @@ void TestCutOffHosts::aStepSaysWhyItCannot()
     m_stage->arrived = {};
     QVERIFY(destroyed && *destroyed && !(*destroyed)->isComplete());
     const QString words = (*destroyed)->words.join(u'\n');
-    QVERIFY2(words.contains(u"pve2 does not answer the other hosts of its Proxmox cluster"_s),
+    QVERIFY2(words.contains(u"pve2 does not respond to the other hosts of its Proxmox cluster"_s),
         qPrintable(words));
     QCOMPARE(world().vms.size(), 2U);
 }

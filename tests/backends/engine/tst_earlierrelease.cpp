@@ -180,7 +180,8 @@ void TestEarlierRelease::filesThatChangeHaveTheirReason()
     stage.castle.components.longhorn->replicas = 1;
     const auto planned = stage.plan(Plan::Purpose::Deploy);
     QVERIFY(planned && *planned);
-    QVERIFY2((*planned)->plan.noteTexts().join(u'\n').contains("only a plan removes them"_L1),
+    QVERIFY2(
+        (*planned)->plan.noteTexts().join(u'\n').contains("only a Castello plan removes them"_L1),
         qPrintable((*planned)->plan.noteTexts().join(u'\n')));
 }
 

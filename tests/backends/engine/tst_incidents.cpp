@@ -192,7 +192,7 @@ void TestIncidents::aStorageIsFull()
     };
     setFull(true);
     const QString told = failToDeploy();
-    QVERIFY2(told.contains(u"no space left"_s), qPrintable(told));
+    QVERIFY2(told.contains(u"The storage is full"_s), qPrintable(told));
     setFull(false); // somebody made room
     (void)deploy();
     QCOMPARE(m_stage->universe.guests.bootstrapCount(), 1);

@@ -90,7 +90,7 @@ void TestLastChecks::noKeysForWhoeverAnswersAfterTheNote()
     };
     const StageOutcome outcome = stage.run(Plan::Purpose::Deploy).value().value();
     QVERIFY(!stage.universe.guests.machine(400)->disk().config);
-    QCOMPARE(outcome.words.filter(u"another machine answers"_s).size(), 1);
+    QCOMPARE(outcome.words.filter(u"another machine responds"_s).size(), 1);
 }
 
 void TestLastChecks::theNoteWaitsForALock()
@@ -107,7 +107,7 @@ void TestLastChecks::theNoteWaitsForALock()
     const StageOutcome outcome = stage.run(Plan::Purpose::Deploy).value().value();
     QVERIFY2(outcome.isComplete(), qPrintable(outcome.words.join(u'\n')));
     QVERIFY(std::ranges::any_of(
-        outcome.said, [](const auto &said) { return said.second.contains(u"a lock of Proxmox"); }));
+        outcome.said, [](const auto &said) { return said.second.contains(u"a Proxmox lock"); }));
 }
 
 void TestLastChecks::aLockIsNamedByItsTask()

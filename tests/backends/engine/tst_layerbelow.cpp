@@ -59,7 +59,7 @@ private Q_SLOTS:
         stage.fate = [](const QString &call) {
             return call.contains(u"readyz") ? Fate::NeverSent : Fate::Answered;
         };
-        CASTELLO_SAYS(deployFailure(stage), u"does not answer from here");
+        CASTELLO_SAYS(deployFailure(stage), u"endpoint is unreachable from this computer");
     }
 
     void waitsWhileImagesArePulled()
@@ -81,7 +81,7 @@ private Q_SLOTS:
             {{}, u"kubelet"_s, u"Preparing"_s, {}, {}, stage.universe.scheduler.now() + 15min}};
         const QString told = deployFailure(stage);
         CASTELLO_SAYS(told, u"after 60 minute");
-        CASTELLO_SAYS(told, u"came up meanwhile: kubelet");
+        CASTELLO_SAYS(told, u"components that started during the wait: kubelet");
     }
 
     void seesAVmThatIsOff()
@@ -90,7 +90,7 @@ private Q_SLOTS:
         stage.universe.guests.troubles = {{u"worker-1"_s, u"boot"_s}};
         stage.universe.scheduler.after(
             4min, [&stage] { stage.universe.world.vms.at(420).isRunning = false; });
-        CASTELLO_SAYS(deployFailure(stage), u"The VM does not run");
+        CASTELLO_SAYS(deployFailure(stage), u"The VM is not running");
     }
 
     void aMomentIsNoChange()
@@ -103,7 +103,7 @@ private Q_SLOTS:
         stage.universe.scheduler.advance(2s);
         const Plan plan = planOf(stage);
         QVERIFY(!plan.hasChanges());
-        CASTELLO_SAYS(plan.noteTexts().join(u'\n'), u"not Ready at this moment: controlplane-1");
+        CASTELLO_SAYS(plan.noteTexts().join(u'\n'), u"currently not Ready: controlplane-1");
         QCOMPARE(deployFailure(stage), QString());
         QVERIFY(planOf(stage).isEmpty());
     }

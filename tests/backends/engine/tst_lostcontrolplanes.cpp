@@ -161,8 +161,8 @@ void TestLostControlPlanes::aMajorityThatReturnsDuringTheQuestionIsNotWiped()
     }};
     const auto end = runInVirtualTime(stage.universe.scheduler, recovery.perform(view, {})).value();
     QVERIFY(wasAsked && !end);
-    QVERIFY2(
-        end.error().message.contains(u"etcd has its majority"), qPrintable(end.error().message));
+    QVERIFY2(end.error().message.contains(u"etcd has quorum and needs no recovery"),
+        qPrintable(end.error().message));
     QCOMPARE(stage.universe.guests.bootstrapCount(), 1);
 }
 

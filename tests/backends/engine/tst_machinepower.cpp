@@ -78,8 +78,11 @@ void TestMachinePower::restartsOneAfterTheOtherUnderHa()
     putUnderHa();
     m_stage->castle.groups.first().memory = Mebibytes::fromGibibytes(6);
     int fewest = 3;
-    QCOMPARE(
-        m_stage->plan(Plan::Purpose::Deploy).value()->plan.noteTexts().filter(u"under HA").size(),
+    QCOMPARE(m_stage->plan(Plan::Purpose::Deploy)
+                 .value()
+                 ->plan.noteTexts()
+                 .filter(u"managed by Proxmox HA")
+                 .size(),
         1);
     m_stage->arrived = [&](const QString &) { fewest = std::min(fewest, runningMachines()); };
     const QString words = run(Plan::Purpose::Deploy);

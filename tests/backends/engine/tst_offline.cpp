@@ -132,7 +132,7 @@ private Q_SLOTS:
             return deployFailure(stage);
         };
         CASTELLO_SAYS(without([](Castle &it) { it.sources.imageFactory.clear(); }),
-            u"the Image Factory could not be asked");
+            u"the Image Factory could not be queried");
         CASTELLO_SAYS(without([](Castle &it) { it.sources.fluxReleases.clear(); }), u"github.com");
         CASTELLO_SAYS(
             without([](Castle &it) { it.cluster.registryMirrors.clear(); }), u"connection refused");

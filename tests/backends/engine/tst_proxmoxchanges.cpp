@@ -130,7 +130,8 @@ private Q_SLOTS:
         workerVm(stage).isRunning = false;
         stage.universe.world.access.withhold(u"/vms/420"_s, u"VM.Audit"_s);
         for (const auto purpose : {Plan::Purpose::Deploy, Plan::Purpose::Destroy}) {
-            CASTELLO_SAYS(notesOf(stage.plan(purpose).value().value().plan), u"It may be worker-1");
+            CASTELLO_SAYS(notesOf(stage.plan(purpose).value().value().plan),
+                u"It may be the machine worker-1");
         }
     }
 

@@ -78,7 +78,7 @@ private Q_SLOTS:
         stage.castle.cluster.patches = {patchOf(kNeedsARestart)};
         stage.castle.cluster.cni = Cni::None;
         const QString told = deployFailure(stage);
-        CASTELLO_SAYS(told, u"another pod network");
+        CASTELLO_SAYS(told, u"has a different CNI");
         QVERIFY(!told.contains(u"CANARY"));
         QVERIFY(!stage.universe.guests.machine(400)->disk().nextConfig);
     }

@@ -289,7 +289,7 @@ private Q_SLOTS:
         LivingStage stage(oldCastle(withoutFlux(), from));
         stage.universe.guests.mishaps.add(lab::Mishap::FailingRelease, to);
         stage.castle.versions.talos = to;
-        const QString words = u"controlplane-1 came back with Talos %1 after %2"_s.arg(from, to);
+        const QString words = u"controlplane-1 rebooted into Talos %1 after %2"_s.arg(from, to);
         CASTELLO_SAYS(deployFailure(stage), words);
         QCOMPARE(fleetOf(stage), u"%1 v1.33.6, %1 v1.33.6 castello/upgrade"_s.arg(from));
         stage.universe.guests.mishaps = {};
@@ -307,7 +307,7 @@ private Q_SLOTS:
         const Witness witness(stage);
         stage.universe.guests.mishaps.add(lab::Mishap::PanickingRelease);
         stage.castle.versions.talos = u"v1.14.0"_s;
-        CASTELLO_SAYS(deployFailure(stage), u"choose the older Talos in its boot menu");
+        CASTELLO_SAYS(deployFailure(stage), u"choose the older Talos version in the boot menu");
         QVERIFY(!deployFailure(stage).isEmpty()); // and touches no second one
         QCOMPARE(witness.faults, {});
         stage.universe.guests.mishaps = {};
@@ -328,7 +328,7 @@ private Q_SLOTS:
             }
         };
         stage.castle.versions.talos = u"v1.14.0"_s;
-        CASTELLO_SAYS(deployFailure(stage), u"if the menu has none, destroy its VM");
+        CASTELLO_SAYS(deployFailure(stage), u"If the menu has no older version, destroy the VM");
         QCOMPARE(park.lostSlots, 1);
         QVERIFY(park.machine(400)->disk().isWiped);
         QVERIFY(park.machine(401)->disk().cluster->etcd.hasQuorum());
@@ -361,8 +361,7 @@ private Q_SLOTS:
                 stage.universe.guests.mishaps.add(lab::Mishap::FullDisk);
             }
         };
-        CASTELLO_SAYS(
-            deployFailure(stage), u"failed on controlplane-1, which goes on with v1.13.9");
+        CASTELLO_SAYS(deployFailure(stage), u"failed on controlplane-1, which still runs v1.13.9");
         stage.arrived = {};
         stage.universe.guests.mishaps = {};
         stage.castle.versions.talos = u"v1.13.9"_s; // giving up forgets nothing
@@ -523,7 +522,7 @@ private Q_SLOTS:
         LivingStage stage(oldCastle(withoutFlux(CastleBuilder().controlPlanes(1).workers(0))));
         stage.castle = withVersions(stage.castle, u"v1.14.0"_s, u"v1.37.0"_s);
         stage.castle.cluster.cni = Cni::None;
-        CASTELLO_SAYS(planFailure(stage), u"another pod network");
+        CASTELLO_SAYS(planFailure(stage), u"has a different CNI");
     }
 
     void findsRemovedApisBeforehand()

@@ -216,8 +216,8 @@ private Q_SLOTS:
         QVERIFY(!stage.wait(renewPublishedVersions(stage.site, {})));
         const QString lines
             = offerLines(*stage.site, publishedVersions(stage.site->stateFolder)).join(u' ');
-        CASTELLO_SAYS(lines, u"Talos v1.14.19 is available");
-        CASTELLO_SAYS(lines, u"v1.15.19 is out, and needs a newer Castello");
+        CASTELLO_SAYS(lines, u"Talos v1.14.19 is available (versions.");
+        CASTELLO_SAYS(lines, u"v1.15.19 is available, but requires a newer version of Castello");
     }
 };
 

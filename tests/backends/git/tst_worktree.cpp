@@ -120,7 +120,7 @@ void TestWorkTree::staysOutOfOtherRepositories()
     const auto kept = keep({kFiles.first()});
     QVERIFY(!kept);
     QCOMPARE(kept.error().code, ErrorCode::Conflict);
-    QVERIFY2(kept.error().message.contains(u"no clone"), qPrintable(kept.error().message));
+    QVERIFY2(kept.error().message.contains(u"not a clone"), qPrintable(kept.error().message));
 }
 
 void TestWorkTree::saysThatThereIsMore()

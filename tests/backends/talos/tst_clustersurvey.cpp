@@ -113,7 +113,7 @@ private Q_SLOTS:
         QCOMPARE(second.extensions, QStringList {u"i915"_s});
         QVERIFY(second.config.reveal().endsWith("kind: A\n"));
         QCOMPARE(survey->notes.size(), 1);
-        CASTELLO_SAYS(survey->notes.first().toString(), u"ash: does not answer");
+        CASTELLO_SAYS(survey->notes.first().toString(), u"ash: does not respond");
     }
 
     void saysWhichRoleItTakes()

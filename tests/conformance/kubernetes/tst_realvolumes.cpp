@@ -160,7 +160,8 @@ private Q_SLOTS:
 
         KeptVolume other = volume;
         other.volume = u"another"_s;
-        CASTELLO_SAYS(await(reserveVolume(*m_access, other)).error().message, u"is another volume");
+        CASTELLO_SAYS(await(reserveVolume(*m_access, other)).error().message,
+            u"refers to a different volume");
     }
 
     void aClaimIsMovedAndItsOldVolumeStays()

@@ -100,7 +100,7 @@ class RealCastleCase(unittest.TestCase):
                 "versions": [{"name": version, "served": True, "storage": True, "schema": anything}]}})
 
     def hand_to_flux(self):
-        """As docs/files.md says it."""
+        """As docs/leaving.md describes."""
         folder = self.tree / "clusters/tazlab/flux-system"
         self.cluster.kubectl("apply", "--server-side", "--force-conflicts", "-f", folder / "gotk-components.yaml")
         self.cluster.kubectl("wait", "--for=condition=Established", "crd", "--all")

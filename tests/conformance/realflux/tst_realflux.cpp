@@ -304,7 +304,7 @@ void TestRealFlux::bringsAboutWhatWeGenerate()
         {u"kind"_s, metallb.kind},
         {u"metadata"_s, QJsonObject {{u"name"_s, metallb.name}, {u"namespace"_s, metallb.space}}},
         {u"spec"_s, QJsonObject {{u"interval"_s, u"77m"_s}}}});
-    QVERIFY(compare()->last().message.contains(u"spec.interval is 77m, in Git "_s));
+    QVERIFY(compare()->last().message.contains(u"spec.interval is 77m in the cluster and "_s));
 }
 
 QTEST_GUILESS_MAIN(TestRealFlux)

@@ -57,7 +57,7 @@ class SideBySide(TofuCase):
         self.project.set_workers(4)
         self.assertIn("0 changed, 0 destroyed", self.project.apply())
         self.assertEqual(json.loads(self.project.run("output", "-json", "made_on_home").out)["worker-4"], "OpenTofu")
-        self.assertIn("OpenTofu made worker-4, which the castle does not have", self.castello("plan", code=2).out)
+        self.assertIn("OpenTofu created and that are not in the castle: worker-4.", self.castello("plan", code=2).out)
         self.ok(self.bench.run("set", self.castle, "groups.worker.count", "4"))
         self.await_ready(7)
         self.assertIn("No changes", self.castello("plan").out)

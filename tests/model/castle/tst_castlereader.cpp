@@ -154,7 +154,7 @@ void TestCastleReader::refuses_data()
     row(u"groups.worker.cores"_s, "0", u"out-of-range"_s, u"from 1"_s);
     row(u"groups.worker.memory"_s, "8", u"bad-value"_s, u"MiB, GiB or TiB"_s);
     row(u"groups.worker.memory"_s, "8GB", u"bad-value"_s, u"MiB, GiB or TiB"_s, u"8GiB"_s);
-    row(u"groups.worker.memory"_s, "[8GiB]", u"wrong-type"_s, u"one value"_s);
+    row(u"groups.worker.memory"_s, "[8GiB]", u"wrong-type"_s, u"a single value"_s);
     row(u"groups.worker.role"_s, "workr", u"bad-value"_s, u"controlplane, worker"_s, u"worker"_s);
     row(u"groups.worker.role"_s, "yes", u"bad-value"_s, u"controlplane, worker"_s);
     row(u"groups.worker.hosts"_s, "home/pve", u"wrong-type"_s, u"a list"_s);
@@ -174,9 +174,9 @@ void TestCastleReader::refuses_data()
     row(u"groups.worker.machines"_s,
         "{worker-01: {cores: 8}}",
         u"unknown-key"_s,
-        u"no machine of this group"_s);
-    row(u"groups.worker.patches"_s, "['a: [']", u"bad-value"_s, u"no YAML: line 1"_s);
-    row(u"groups.worker.patches"_s, "[text]", u"bad-value"_s, u"part of a Talos"_s);
+        u"not a machine of this group"_s);
+    row(u"groups.worker.patches"_s, "['a: [']", u"bad-value"_s, u"not valid YAML: line 1"_s);
+    row(u"groups.worker.patches"_s, "[text]", u"bad-value"_s, u"fragment of a Talos"_s);
     row(u"cluster.patches"_s, "{machine: {}}", u"wrong-type"_s, u"list"_s);
     row(u"cluster.endpoint"_s,
         "{loadBalancer: 192.168.1.5, dns: x.example.com}",

@@ -99,8 +99,8 @@ void TestFieldChange::changesOnlyWhatItMust_data()
     row("a number that is not there",
         "networks.lan.vlan",
         "20",
-        "must not be\n",
-        "must not be\n    vlan: 20\n");
+        "in this range\n",
+        "in this range\n    vlan: 20\n");
     row("a version", "versions.longhorn", "1.13.0", "longhorn: 1.12.1", "longhorn: 1.13.0");
     row("VMIDs", "groups.worker.vmids", "500-599", "vmids: 420-499", "vmids: 500-599");
     row("a choice", "cluster.cni", "none", "cni: flannel", "cni: none");
@@ -220,7 +220,7 @@ void TestFieldChange::namesTheStep()
         = changeField(sample(), targetOf(u"metadata.protected"_s, u"tazlab"_s), u"true"_s);
     QCOMPARE(shield->name, u"Set protected of tazlab to yes"_s);
     const auto none = changeField(sample(), targetOf(u"networks.lan.gateway"_s, u"lan"_s), u""_s);
-    QCOMPARE(none->name, u"Reset gateway of lan"_s);
+    QCOMPARE(none->name, u"Reset gateway of lan to the default"_s);
 }
 
 void TestFieldChange::resets()

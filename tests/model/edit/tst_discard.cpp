@@ -26,7 +26,7 @@ private Q_SLOTS:
         QVERIFY(document.set(u"apps", u"{a: {image: 'x:1'}, b: {image: 'x:1'}}"));
         const QList<DocumentChange> choices = discardChoices(*document.castle(), deployed);
         QCOMPARE(choices.size(), 3);
-        QCOMPARE(choices.at(1).name, u"Discard the new a"_s);
+        QCOMPARE(choices.at(1).name, u"Discard the pending addition of a"_s);
         QVERIFY(document.change(choices.at(1)));
         QCOMPARE(document.castle()->apps.keys(), QStringList {u"b"_s});
         QCOMPARE(document.castle()->findGroup(u"worker")->count, 5);

@@ -298,7 +298,7 @@ void TestGestures::stepsACount()
     GestureDocument document(kSample);
     const auto change = setGroupCount(document.castle(), u"groups.worker"_s, 4);
     QCOMPARE(change->edits, (QList<PathEdit> {{u"groups.worker.count"_s, u"4"_s}}));
-    QCOMPARE(change->name, u"Set worker to 4"_s);
+    QCOMPARE(change->name, u"Set the machine count of worker to 4"_s);
     QVERIFY(!setGroupCount(document.castle(), u"groups.worker"_s, -1));
     QVERIFY(!setGroupCount(document.castle(), u"groups.worker"_s, 501));
     QVERIFY(!setGroupCount(document.castle(), u"networks.lan"_s, 1));

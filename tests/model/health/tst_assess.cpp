@@ -173,7 +173,7 @@ private Q_SLOTS:
             Watched::Certificates,
             certificate + "notAfter: '2027-01-05T11:59:59Z'}",
             Failed,
-            u"refuse a.example"_s);
+            u"reject HTTPS connections to a.example"_s);
         row("a renewal that is overdue",
             Watched::Certificates,
             certificate + "notAfter: '2027-01-25T12:00:00Z', renewalTime: '2026-12-26T12:00:00Z'}",
@@ -192,7 +192,7 @@ private Q_SLOTS:
             "spec: {numberOfReplicas: 3}\nstatus: {robustness: degraded, conditions: [{type: "
             "Scheduled, status: 'False'}]}",
             Degraded,
-            u"fewer replicas"_s);
+            u"reduce the number of replicas"_s);
     }
 
     void judges()
@@ -231,7 +231,7 @@ private Q_SLOTS:
             "'2027-01-05T11:00:00Z'}], containerStatuses: [{name: shop, state: {running: {}}}]}")
                 .replace("namespace: web", "namespace: shop"));
         const QString text = explanationOf(worstOf(seen)).join(u'\n');
-        CASTELLO_SAYS(text, u"do not answer on port 8080");
+        CASTELLO_SAYS(text, u"do not respond on port 8080");
         CASTELLO_SAYS(text, u"apps.shop.port");
     }
 
@@ -256,7 +256,8 @@ private Q_SLOTS:
                 = objectOf("{metadata: {name: " + name
                     + "}, status: {diskStatus: {d: {scheduledReplica: {v-r-1: 1}}}}}");
         }
-        CASTELLO_SAYS(consequenceOfLosing(seen, {u"oak"_s}), u"last good replica may be there: v");
+        CASTELLO_SAYS(
+            consequenceOfLosing(seen, {u"oak"_s}), u"may lose their last healthy replica: v");
     }
 
     void keepsNeitherSecretsNorEscapes()

@@ -36,10 +36,10 @@ private Q_SLOTS:
                          sampleAt(240s, 3, 2)},
                      12s),
             (QStringList {
-                u"etcd members: quorum held; as few as 2 of 3; degraded for 1 min 30 s."_s,
-                u"blog: did not answer for 30 s; as few as 0 of 2; degraded for 1 min 30 s."_s,
-                u"Health: reported the failure after 12 s."_s,
-                u"End: everything was up 1 min 40 s after the start, by the lab's clock."_s}));
+                u"etcd members: quorum held; 2 of 3 were up at the worst point; degraded for 1 min 30 s."_s,
+                u"blog: the application was unavailable for 30 s; 0 of 2 were up at the worst point; degraded for 1 min 30 s."_s,
+                u"Health check: reported the simulated failure after 12 s."_s,
+                u"End of the failure drill: everything was up 1 min 40 s after it started, in simulated time."_s}));
     }
 
     void saysWhatDidNotComeBack()
@@ -48,8 +48,10 @@ private Q_SLOTS:
             = drillReport({}, {sampleAt(0s, 3, 2), sampleAt(5s, 1, 2), sampleAt(25s, 1, 2)}, {})
                   .join(u'\n');
         CASTELLO_SAYS(report, u"no quorum for 20 s");
-        CASTELLO_SAYS(
-            report, u"blog: not affected.\nHealth: reported nothing new.\nEnd: not everything");
+        CASTELLO_SAYS(report,
+            u"blog: the simulated failure caused no downtime.\nHealth check: reported no new "
+            u"problem during the simulated failure.\nEnd of the "
+            u"failure drill: not everything");
     }
 
     void namesAddressesThatDependOnDhcp()

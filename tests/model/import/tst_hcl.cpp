@@ -108,9 +108,9 @@ private Q_SLOTS:
     {
         for (const QString &open :
             {u"("_s, u"["_s, u"{a="_s, u"\"${"_s, u"-"_s, u"x ? "_s, u"1+"_s, u"f("_s}) {
-            CASTELLO_SAYS(valueOf(open.repeated(20'000)).roughText(), u"nested deeper");
+            CASTELLO_SAYS(valueOf(open.repeated(20'000)).roughText(), u"nested more than");
         }
-        CASTELLO_SAYS(valueOf(u"x"_s + u"[0]"_s.repeated(20'000)).roughText(), u"nested deeper");
+        CASTELLO_SAYS(valueOf(u"x"_s + u"[0]"_s.repeated(20'000)).roughText(), u"nested more than");
         QVERIFY(!readHcl(u"a {\n"_s.repeated(20'000)));
     }
 

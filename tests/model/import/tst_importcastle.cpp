@@ -376,7 +376,7 @@ void TestImportCastle::refuses_data()
     QTest::newRow("no YAML") << u"a.yaml"_s << QByteArray("machine: [") << u"a.yaml"_s;
     QTest::newRow("no Terraform") << u"a.tf"_s << QByteArray("resource {") << u"a.tf"_s;
     QTest::newRow("no machine") << u"a.yaml"_s << QByteArray("a: 1") << u"talconfig.yaml"_s;
-    QTest::newRow("nothing") << u"a.yaml"_s << QByteArray() << u"a.yaml: is empty"_s;
+    QTest::newRow("nothing") << u"a.yaml"_s << QByteArray() << u"a.yaml: empty file"_s;
 }
 
 void TestImportCastle::refuses()
@@ -413,7 +413,8 @@ void TestImportCastle::smallFilesGiveWhatTheySay()
 
     read = small(u"06-count-without-value.tf"_s);
     CASTELLO_MENTIONS(QStringList {read.error},
-        "tf:5: proxmox_vm_qemu.cp: count = var.n: no file gives var.n a value; name the .tfvars");
+        "tf:5: proxmox_vm_qemu.cp: count = var.n: var.n has no value in any file; "
+        "also specify the .tfvars file");
 
     read = small(u"07-ephemeral-larger-than-disk.talconfig.yaml"_s);
     QVERIFY2(read.castle && !read.text.contains("VolumeConfig"), read.text);

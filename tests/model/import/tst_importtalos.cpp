@@ -56,7 +56,9 @@ private Q_SLOTS:
             elm);
         CASTELLO_MENTIONS(read.all, "talconfig.yaml:1: metadata.name: Cantina Über → cantina-uber");
         CASTELLO_MENTIONS(read.all, "patches/vip.yaml:3: cluster.endpoint.vip: 10.1.0.10");
-        CASTELLO_MENTIONS(read.left, "patches/all.yaml:5: machine.env.OWNER: no talenv.yaml");
+        CASTELLO_MENTIONS(read.left,
+            "patches/all.yaml:5: machine.env.OWNER: OWNER is not defined in any readable "
+            "talenv.yaml");
         CASTELLO_MENTIONS(read.left, "patches/README.md");
         CASTELLO_MENTIONS(read.assumed, "worker.memory: 8GiB");
     }
@@ -74,8 +76,8 @@ private Q_SLOTS:
             {u"p.sops.yaml"_s,
                 "machine:\n  env:\n    OPEN: kept\n    SHUT: ENC[c]\nsops: {mac: patch}\n"}};
         Imported read = importedOf(sources);
-        CASTELLO_MENTIONS(read.left, "gives API a value");
-        CASTELLO_MENTIONS(read.left, "p.sops.yaml:4: machine.env.SHUT: is encrypted");
+        CASTELLO_MENTIONS(read.left, "API is not defined");
+        CASTELLO_MENTIONS(read.left, "p.sops.yaml:4: machine.env.SHUT: the value is encrypted");
         sources.decrypt = [](const QByteArray &file) -> Result<QList<YamlValue>> {
             return *readYamlDocuments(file.contains("mac: env")
                     ? "{API: 10.0.0.2, DOMAIN: 'HIDDEN, HIDDEN'}"
@@ -83,8 +85,9 @@ private Q_SLOTS:
         };
         read = importedOf(sources);
         QCOMPARE(read.castle->cluster.endpoint.host(), u"10.0.0.2"_s);
-        CASTELLO_MENTIONS(read.all, "10.0.0.2: was encrypted, and stands in the castle in clear");
-        CASTELLO_MENTIONS(read.left, "machine.env.SHUT: was encrypted");
+        CASTELLO_MENTIONS(read.all,
+            "10.0.0.2: this value was encrypted, and is now in plaintext in the castle file");
+        CASTELLO_MENTIONS(read.left, "machine.env.SHUT: this value was encrypted");
         QVERIFY2(read.text.contains("plain.lan") && read.text.contains("OPEN: kept")
                 && !read.text.contains("HIDDEN"),
             read.text);
@@ -100,7 +103,8 @@ private Q_SLOTS:
                     "version: v1alpha1\nmachine: {type: controlplane, network: {hostname: "
                     "oak}}\n"}});
         QCOMPARE(read.machines().size(), 2);
-        CASTELLO_MENTIONS(read.left, "machineconfig.yaml: other files tell");
+        CASTELLO_MENTIONS(read.left,
+            "machineconfig.yaml: the config of these machines is taken from other imported files");
     }
 
     void namesThatCountFromZeroStay()
@@ -167,7 +171,7 @@ private Q_SLOTS:
             "'own.lan/installer:v1.13.2'}}\n"
             "  - cluster: {apiServer: {image: 'registry.k8s.io/kube-apiserver:v1.34.4'}}\n"}});
         QCOMPARE(read.castle->versions.kubernetes, u"v1.33.1"_s);
-        for (const QString &word : {u"gives CP"_s,
+        for (const QString &word : {u"CP is not defined"_s,
                  u"nodeTaints"_s,
                  u"nameservers.0"_s,
                  u"install.image"_s,
@@ -217,8 +221,9 @@ private Q_SLOTS:
         QCOMPARE(read.castle->cluster.kernelModules, QStringList {u"nbd"_s});
         QVERIFY(configOf(read, 0).contains("v: \"4\"") && !configOf(read, 0).contains("dm_crypt"));
         QVERIFY(configOf(read, 1).contains("dm_crypt") && configOf(read, 1).contains("disk: ssd"));
-        CASTELLO_MENTIONS(
-            read.left, "all/30-mirror.yaml.tpl: is a template whose line 3, {{ env \"MIRROR\" }}");
+        CASTELLO_MENTIONS(read.left,
+            "all/30-mirror.yaml.tpl: cannot evaluate {{ env \"MIRROR\" }} in line 3 "
+            "of this template");
     }
 
     void rendersGoTemplates()
@@ -256,8 +261,8 @@ private Q_SLOTS:
         QVERIFY2(box.contains("LEVEL: later") && box.contains("ALL:") && !box.contains("GPU")
                 && !box.contains("bond0"),
             box);
-        CASTELLO_MENTIONS(read.left, "gpu.yaml: is a patch of which no file says whose it is");
-        CASTELLO_MENTIONS(read.left, "base.yaml.j2: is a template");
+        CASTELLO_MENTIONS(read.left, "gpu.yaml: no machine references this patch");
+        CASTELLO_MENTIONS(read.left, "base.yaml.j2: templates cannot be imported");
         CASTELLO_MENTIONS(read.assumed, "worker.role");
     }
 
@@ -326,8 +331,9 @@ private Q_SLOTS:
         QCOMPARE(read.castle->versions.talos, u"v1.13.2"_s);
         QCOMPARE(read.castle->groups.first().cores, 6);
         QCOMPARE(read.castle->networks.first().gateway, oak.gateway);
-        CASTELLO_MENTIONS(read.left, "v1.12.6 → v1.13.2: oak says otherwise");
-        CASTELLO_MENTIONS(read.left, "elm: is no machine of the living cluster");
+        CASTELLO_MENTIONS(
+            read.left, "v1.12.6 → v1.13.2: the import source oak has a different value");
+        CASTELLO_MENTIONS(read.left, "elm: this machine is not in the running cluster");
     }
 };
 

@@ -65,7 +65,9 @@ private Q_SLOTS:
         QCOMPARE(read.castle->versions.talos, u"v1.12.5"_s);
         QCOMPARE(read.castle->groups.first().systemDisk, Mebibytes::fromGibibytes(64));
         CASTELLO_MENTIONS(read.assumed, "DHCP");
-        CASTELLO_MENTIONS(read.left, "main.tf: terraform.tfstate has every value");
+        CASTELLO_MENTIONS(read.left,
+            "main.tf: this file is not needed, because the Terraform state file terraform.tfstate "
+            "has all values");
         QVERIFY(!mentions(read.left, u"hostpci"_s) && !mentions(read.left, u"acpi"_s));
         QVERIFY(!read.text.contains("HIDDEN") && !mentions(read.all, u"HIDDEN"_s));
         QCOMPARE(imported(importSample(u"shown.json"_s)).text, read.text);
@@ -112,7 +114,8 @@ resource "talos_machine_configuration_apply" "it" {
             "resource \"proxmox_vm_qemu\" \"cp\" {\ncount = 2\nname = "
             "\"n${count.index}\"\nipconfig0 = \"ip=10.0.0.9/24\"\n}\n"}});
         QCOMPARE(read.machines().size(), 2);
-        CASTELLO_MENTIONS(read.left, "n1: 10.0.0.9: n0 has this address too");
+        CASTELLO_MENTIONS(
+            read.left, "n1: 10.0.0.9: the machine n0 has the same IP address as this machine");
     }
 
     void takesAConfigThatIsAppliedFromAFile()
@@ -146,7 +149,7 @@ resource "talos_machine_configuration_apply" "it" {
                                             "2\nmachine_type = \"controlplane\"\n}\n"},
             {u"talconfig.yaml"_s,
                 "nodes: [{hostname: other, ipAddress: 10.0.0.9, controlPlane: true}]"}});
-        CASTELLO_MENTIONS(read.left, "which VM gets which");
+        CASTELLO_MENTIONS(read.left, "which of these configs belongs to which VM");
         CASTELLO_MENTIONS(read.left, "hostname: cp0 → other");
     }
 
@@ -169,19 +172,19 @@ resource "talos_machine_configuration_apply" "it" {
         };
         row("a registry's module",
             {u"a.tf"_s, u"module \"talos\" { source = \"a/b/c\" }"_s},
-            u"a.tf:1: module.talos: module.talos is not on this computer"_s);
+            u"a.tf:1: module.talos: the source of module.talos is not on this computer"_s);
         row("a module outside",
             {u"a.tf"_s, u"module \"talos\" { source = \"../vm\" }"_s},
-            u"name the folder that holds both"_s);
+            u"specify a folder that contains both"_s);
         row("a function",
             {u"a.tf"_s, vm.arg(u"length(fileset(\".\", \"*\"))"_s)},
-            u"fileset(); name the state (a.tf:2)"_s);
+            u"fileset(); import the state file instead (a.tf:2)"_s);
         row("a circle",
             {u"a.tf"_s, vm.arg(u"local.a"_s) + u"locals {\na = local.b\nb = local.a\n}"_s},
-            u"needs itself"_s);
+            u"depends on itself"_s);
         row("a module in itself",
             {u"a.tf"_s, u"module \"a\" { source = \"./\" }\nmodule \"b\" { source = \"./\" }"_s},
-            u"too much to work out"_s);
+            u"too complex to evaluate"_s);
         row("broken variables",
             {u"a.tf"_s, vm.arg(1), u"terraform.tfvars"_s, u"\nn = [1"_s},
             u"terraform.tfvars: line 2"_s);
@@ -195,13 +198,13 @@ resource "talos_machine_configuration_apply" "it" {
                 u"n = 1"_s,
                 u"prod.tfvars"_s,
                 u"n = 3"_s},
-            u"name only the one that counts"_s);
+            u"specify only the one to use"_s);
         row("an encrypted state",
             {u"terraform.tfstate"_s, u"{\"encrypted_data\": \"AA\"}"_s},
             u"tofu show -json"_s);
         row("half a state",
             {u"terraform.tfstate"_s, u"{\"terraform_version\": \"1\",\n\"resources\": [{"_s},
-            u"line 2 is no JSON"_s);
+            u"line 2 is not valid JSON"_s);
     }
 
     void saysWhyThereIsNoMachine()
@@ -354,7 +357,7 @@ resource "proxmox_vm_qemu" "w" {
 )"}});
     QVERIFY2(read.castle, qPrintable(read.error));
     CASTELLO_MENTIONS(
-        read.left, "main.tf:4: proxmox_vm_qemu.w.memory: no file gives var.size a value");
+        read.left, "main.tf:4: proxmox_vm_qemu.w.memory: var.size has no value in any file");
     QCOMPARE(read.machines(), QStringList {u"w-07 controlplane 10.0.0.9"_s});
     QCOMPARE(proxmoxOf(read.castle->providers.first()).bridges.value(u"lan"_s), u"vmbr7"_s);
 }

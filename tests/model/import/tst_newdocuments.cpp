@@ -75,11 +75,11 @@ private Q_SLOTS:
             return all;
         };
         const QByteArray old = "machine:\n  network:\n    hostname: a\n";
-        QCOMPARE(told(old).count(u"p.yaml:3: Talos refuses machine.network.hostname beside the "
-                                 u"document HostnameConfig"),
+        QCOMPARE(told(old).count(u"p.yaml:3: Talos rejects the field machine.network.hostname "
+                                 u"together with the document HostnameConfig"),
             1);
         QVERIFY(!told(old + "---\napiVersion: v1alpha1\nkind: HostnameConfig\n$patch: delete\n")
-                .contains(u"refuses"));
+                .contains(u"rejects"));
     }
 };
 

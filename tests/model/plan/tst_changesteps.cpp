@@ -277,7 +277,7 @@ void TestChangeSteps::whatAConfigCannotChangeIsSaid()
     QVERIFY(deploy(castle, world).noteTexts().join(u'\n').contains(u"talosctl upgrade --nodes"_s));
 
     castle.versions.kubernetes = u"v1.9.0"_s;
-    QVERIFY(planDeploy(castle, world).error().message.contains(u"cannot go back"_s));
+    QVERIFY(planDeploy(castle, world).error().message.contains(u"cannot be downgraded"_s));
 }
 
 void TestChangeSteps::aRenamedGroupKeepsItsMachines()

@@ -72,12 +72,12 @@ void TestDiagnosis::namesTheCause_data()
     QTest::newRow("not heard") << StepKind::AwaitMaintenance << ErrorCode::Timeout << QString()
                                << u"planned address"_s;
     QTest::newRow("did not come back")
-        << StepKind::AwaitTalos << ErrorCode::Timeout << QString() << u"come back"_s;
+        << StepKind::AwaitTalos << ErrorCode::Timeout << QString() << u"has not responded since"_s;
     QTest::newRow("certificate of an old endpoint")
         << StepKind::AwaitKubernetes << ErrorCode::Timeout
         << u"its certificate (fingerprint %1AB) was made for another name"_s.arg(
                u"0F:"_s.repeated(31))
-        << u"another name"_s;
+        << u"a different name"_s;
     QTest::newRow("silent endpoint")
         << StepKind::AwaitKubernetes << ErrorCode::Timeout << QString() << u"endpoint"_s;
     QTest::newRow("budget") << StepKind::CordonAndDrain << ErrorCode::Timeout << QString()

@@ -152,7 +152,7 @@ void TestGitOpsSteps::longhornGoesByAPlan()
     QVERIFY(removal != nullptr); // and first its lines in Git
     QVERIFY(removal->after.contains(u"push-workloads/tazlab"_s));
     QVERIFY(removal->after.contains(u"connect-flux/tazlab"_s));
-    QVERIFY(hasNote(plan, u"what it keeps is lost: photos/library (10GiB)"_s));
+    QVERIFY(hasNote(plan, u"its volumes are lost: photos/library (10GiB)"_s));
     world.gitOps->isPushed = true; // by a run that broke off then
     QVERIFY(deploy(castle, world).findStep(u"remove-longhorn/tazlab"_s) != nullptr);
 
@@ -211,7 +211,7 @@ void TestGitOpsSteps::aNewReleaseSaysWhatItChanges()
     machine.changedSettings = {u"nodeLabels"_s, u"node.longhorn.io/create-default-disk"_s};
     const Plan plan = deploy(castle, world);
     QCOMPARE(plan.noteTexts().size(), 2);
-    QVERIFY(hasNote(plan, u"only a plan removes them"_s));
+    QVERIFY(hasNote(plan, u"only a Castello plan removes them"_s));
     QVERIFY(hasNote(plan, u"get the label node.longhorn.io/create-default-disk"_s));
     const auto restarts = [](const Step &step) {
         return step.kind == StepKind::CordonAndDrain || step.kind == StepKind::StopVm;
@@ -229,7 +229,7 @@ void TestGitOpsSteps::copiesOnSystemDisksCountAsWell()
     castle.groups.last().count = 3;
     const Plan plan = deploy(castle, world);
     QCOMPARE(std::ranges::count(plan.steps, StepKind::MoveReplicas, &Step::kind), 3);
-    QVERIFY(hasNote(plan, u"Longhorn could not be asked"_s));
+    QVERIFY(hasNote(plan, u"could not query Longhorn"_s));
 }
 
 void TestGitOpsSteps::secretsFollowTheOperators()

@@ -38,7 +38,7 @@ private Q_SLOTS:
             (QStringList {u"Machines: no change."_s,
                 u"Services: Flux is installed or upgraded; Flux reconciles longhorn, app-blog."_s,
                 u"Git: 2 file(s) change in the workloads repository."_s,
-                u"Data: no disk or volume is deleted."_s}));
+                u"Disks and volumes: no disk or volume is deleted."_s}));
         CASTELLO_SAYS(summaryText(plan), u"3 other step");
     }
 
@@ -48,7 +48,7 @@ private Q_SLOTS:
         plan.files = {{u"a.yaml"_s, FileChange::Kind::Deleted}};
         plan.machines = {{u"worker-1"_s, {}, Action::Delete, {}, {}, {}}};
         QCOMPARE(summarySentences(plan, {}).last(),
-            u"Data: the disks of 1 machine(s) are deleted for good; every Longhorn volume is deleted; a chart that is removed may delete its claims."_s);
+            u"Disks and volumes: the disks of 1 machine(s) are deleted for good; every Longhorn volume is deleted; a chart that is removed may delete its PVCs."_s);
     }
 };
 

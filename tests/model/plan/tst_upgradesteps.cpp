@@ -65,13 +65,13 @@ private Q_SLOTS:
         };
         Castle castle = castleOf(u"v1.13.8"_s, u"v1.35.4"_s);
         castle.components.longhorn.emplace();
-        CASTELLO_SAYS(
-            refusal(castle, worldOf(castle, u"v1.13.7"_s, u"v1.35.4"_s)), u"Take v1.13.9 or later");
+        CASTELLO_SAYS(refusal(castle, worldOf(castle, u"v1.13.7"_s, u"v1.35.4"_s)),
+            u"Use version v1.13.9 or later");
 
         castle.versions.talos = u"v1.13.9"_s;
         ObservedWorld world = worldOf(castle, u"v1.13.9"_s, u"v1.34.1"_s);
         world.machines.first().hasPinnedImages = true;
-        CASTELLO_SAYS(refusal(castle, world), u"take it out of the patch");
+        CASTELLO_SAYS(refusal(castle, world), u"remove the image from the patch");
 
         world.machines.first().hasPinnedImages = false;
         world.vms.first().claim->configDigest = unknownConfigDigest();
@@ -99,7 +99,7 @@ private Q_SLOTS:
             vm.isRunning = false;
         }
         CASTELLO_SAYS(planDeploy(castle, world).error_or(Error()).message,
-            u"which Kubernetes worker-4 must begin with");
+            u"which Kubernetes version to install on worker-4");
     }
 
     void downgradesNoTalos()
@@ -107,7 +107,7 @@ private Q_SLOTS:
         const Castle castle = castleOf(u"v1.13.9"_s, u"v1.35.4"_s);
         const Plan plan = planDeploy(castle, worldOf(castle, u"v1.14.0"_s, u"v1.35.4"_s)).value();
         QVERIFY(plan.isEmpty());
-        CASTELLO_SAYS(plan.noteTexts().join(u'\n'), u"go on with it");
+        CASTELLO_SAYS(plan.noteTexts().join(u'\n'), u"this plan does not upgrade them");
     }
 
     void readsTheMarksThatItWrites()

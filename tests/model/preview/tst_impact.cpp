@@ -79,7 +79,7 @@ private Q_SLOTS:
         QCOMPARE(answer(Exposure, plan, {after, before}).level, Level::None);
         after.apps[u"wiki"_s].host = u"wiki.example.org"_s;
         QCOMPARE(answer(Exposure, plan, {after, before}).detail,
-            u"On your network: wiki.example.org."_s);
+            u"Reachable on your network: wiki.example.org."_s);
         QCOMPARE(answer(Exposure, plan, {after}).level, Level::Unknown);
     }
 

@@ -99,7 +99,7 @@ void TestSchemaFields::knowsChoices()
     QCOMPARE(schemaIn(u"en"_s).field(pathOf("groups.worker.role"))->choices,
         QList<FieldChoice>({{u"controlplane"_s, u"Control plane"_s}, {u"worker"_s, u"Worker"_s}}));
     QCOMPARE(schemaIn(u"it"_s).field(pathOf("cluster.cni"))->choices.last().title,
-        u"Nessuna, porto la mia"_s);
+        u"Nessuna (installa la tua)"_s);
 }
 
 void TestSchemaFields::keepsTheOrderOfTheFile()

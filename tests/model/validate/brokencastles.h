@@ -271,7 +271,7 @@ inline QList<BrokenCastle> brokenCastles()
         u"subnets-overlap"_s,
         u"cluster.serviceSubnet = 10.244.0.0/20"_s,
         u"cluster.serviceSubnet"_s);
-    row("a group on no network",
+    row("a group that is not connected to a network",
         u"addresses-missing"_s,
         u"groups.worker.addresses = {}"_s,
         u"groups.worker.addresses"_s);

@@ -70,7 +70,8 @@ private Q_SLOTS:
         castle.networks[u"storage"_s].cidr = *Cidr::parse(u"10.100.0.0/24");
         const auto findings = validate(castle);
         CASTELLO_SAYS(std::ranges::find(findings, u"subnets-overlap"_s, &Diagnostic::rule)->detail,
-            u"by default, and it reaches to 10.111.255.255. 10.96.0.0/16 is free");
+            u"by default), and its last address is 10.111.255.255. "
+            u"The subnet 10.96.0.0/16 is free");
     }
 
     void takesSecretsOutOfOthersWords()

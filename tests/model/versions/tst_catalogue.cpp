@@ -83,7 +83,8 @@ private Q_SLOTS:
             u"Talos v1.11.6 → Talos v1.12.11 → Talos v1.13.9");
         CASTELLO_SAYS(toldWith(castle, u"v1.13.9"_s, u"v1.34.0"_s),
             u"Kubernetes v1.35.4 → Kubernetes v1.36.2");
-        CASTELLO_SAYS(toldWith(castle, u"v1.10.3"_s, u"v1.36.2"_s), u"refused: no upgrade leads");
+        CASTELLO_SAYS(
+            toldWith(castle, u"v1.10.3"_s, u"v1.36.2"_s), u"refused: there is no upgrade path");
         castle.versions.talos = u"v1.11.6"_s;
         CASTELLO_SAYS(toldWith(castle, u"v1.13.9"_s), u":v1.12.11”");
     }

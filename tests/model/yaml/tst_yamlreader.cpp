@@ -145,10 +145,10 @@ void TestYamlReader::refuses_data()
         = [](const char *name, const QByteArray &text, int line, int column, const QString &part) {
               QTest::newRow(name) << text << line << column << part;
           };
-    row("nothing", "", 1, 1, u"nothing"_s);
-    row("comments only", "# nothing\n", 1, 1, u"nothing"_s);
+    row("nothing", "", 1, 1, u"is empty"_s);
+    row("comments only", "# nothing\n", 1, 1, u"is empty"_s);
     row("a second document", "a: 1\n---\nb: 1\n", 3, 1, u"second document"_s);
-    row("a duplicate key", "a: 1\nb: 2\na: 3\n", 3, 1, u"“a” stands here twice"_s);
+    row("a duplicate key", "a: 1\nb: 2\na: 3\n", 3, 1, u"“a” appears twice here"_s);
     row("a duplicate key inside", "x: {a: 1, a: 2}\n", 1, 11, u"twice"_s);
     row("a duplicate key, once quoted", "a: 1\n'a': 3\n", 2, 1, u"twice"_s);
     row("a merge key", "a: &x {b: 1}\nc:\n  <<: *x\n", 3, 3, u"Merging"_s);

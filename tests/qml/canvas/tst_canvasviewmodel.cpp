@@ -113,7 +113,7 @@ void TestCanvasViewModel::dragIsOneStepOfUndo()
     canvas.model.endDrag();
     QVERIFY((canvas.area(kFlux).topLeft() - start - QPointF(-102, 207)).manhattanLength() <= 20);
     QCOMPARE(canvas.session.undoStack()->count(), 1);
-    QCOMPARE(canvas.session.undoStack()->undoText(), u"Move Flux"_s);
+    QCOMPARE(canvas.session.undoStack()->undoText(), u"Move Flux in the diagram"_s);
 
     canvas.session.undoStack()->undo();
     canvas.model.update();

@@ -429,9 +429,9 @@ void TestSceneBuilder::survivalFollowsThePlacement()
     deploy(picture);
     picture.castle.groups[0].hosts = {kPve, {u"home"_s, u"pve2"_s}, {u"home"_s, u"pve3"_s}};
     picture.live.setDeployed(picture.castle); // without the migrations
-    QCOMPARE(picture.scene().find(u"groups.controlplane"_s)->footer, u"survives no host"_s);
+    QCOMPARE(picture.scene().find(u"groups.controlplane"_s)->footer, u"no host redundancy"_s);
     deploy(picture);
-    QVERIFY(picture.scene().find(u"groups.controlplane"_s)->footer.startsWith(u"survives 1 host"));
+    QVERIFY(picture.scene().find(u"groups.controlplane"_s)->footer.startsWith(u"can lose 1 host"));
 }
 
 void TestSceneBuilder::aSmallEditMovesLittle()

@@ -79,7 +79,7 @@ AmountField::AmountField(const QStringList &usual, QWidget *parent)
     , m_unit(new QComboBox(this))
 {
     m_unit->addItems({u"MiB"_s, u"GiB"_s, u"TiB"_s});
-    setSpokenLabel(m_unit, tr("Unit"));
+    setSpokenLabel(m_unit, tr("Unit of size"));
     m_unit->setObjectName(u"unit"_s);
     adopt(m_number);
     adopt(m_unit);
@@ -118,7 +118,7 @@ void AmountField::display(const FieldState &state)
     m_number->setUnit(m_unit->currentText());
     m_number->setNumber(
         state.isMixed || amount.unit.isEmpty() ? std::nullopt : std::optional(amount.number),
-        state.isMixed ? tr("mixed") : tr("none", "an empty field"));
+        state.isMixed ? tr("values differ") : tr("none", "an empty field"));
     setInherited(m_number, !state.isSet);
     setInherited(m_unit, !state.isSet);
 }

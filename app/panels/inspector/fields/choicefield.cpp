@@ -41,7 +41,7 @@ QString ChoiceField::shown() const
 
 void ChoiceField::display(const FieldState &state)
 {
-    m_box->setPlaceholderText(state.isMixed ? tr("mixed") : state.text);
+    m_box->setPlaceholderText(state.isMixed ? tr("values differ") : state.text);
     m_box->setCurrentIndex(
         state.isMixed ? -1 : m_box->findData(state.isSet ? state.text : state.fallback));
     setInherited(m_box, !state.isSet);

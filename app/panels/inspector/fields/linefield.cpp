@@ -74,7 +74,7 @@ void LineField::display(const FieldState &state)
 {
     m_line->setText(state.text);
     m_line->setCursorPosition(0);
-    m_line->setPlaceholderText(state.isMixed ? tr("mixed") : state.fallback);
+    m_line->setPlaceholderText(state.isMixed ? tr("values differ") : state.fallback);
 }
 
 bool LineField::eventFilter(QObject *watched, QEvent *event)

@@ -46,7 +46,7 @@ void NumberField::display(const FieldState &state)
     const QSignalBlocker quiet(m_box);
     const QString text = state.isSet ? state.text : state.fallback;
     m_box->setNumber(state.isMixed || text.isEmpty() ? std::nullopt : std::optional(text.toInt()),
-        state.isMixed ? tr("mixed") : tr("none", "an empty field"));
+        state.isMixed ? tr("values differ") : tr("none", "an empty field"));
     setInherited(m_box, !state.isSet && !state.isMixed);
 }
 

@@ -43,13 +43,13 @@ public:
               u"awsDialog"_s,
               Text::tr("AWS credentials for %1").arg(provider),
               Text::tr("Enter the keys of an IAM user that has Castello's policy; they are saved "
-                       "in the key store. Or name a profile of the AWS CLI."),
+                       "in the key store. Or enter the name of an AWS CLI profile."),
               Text::tr("Save"))
         , m_workspace(workspace)
         , m_provider(provider)
         , m_id(addField(u"awsKeyId"_s, Text::tr("Access key ID")))
         , m_secret(addSecretField(u"awsSecret"_s, Text::tr("Secret access key")))
-        , m_profile(addField(u"awsProfile"_s, Text::tr("Profile, instead of keys")))
+        , m_profile(addField(u"awsProfile"_s, Text::tr("AWS CLI profile, instead of keys")))
         , m_job(&workspace->run)
     {
         connect(addButton(u"awsPolicy"_s, Text::tr("Copy the IAM policy")),

@@ -37,7 +37,7 @@ Async<int> adopt(Arguments arguments, const Console *console, std::stop_token st
     const int vmid = arguments.positional.at(2).toInt();
     if (vmid <= 0) {
         co_return failure(ErrorCode::InvalidInput,
-            Text::tr("“%1” is no VMID; Proxmox shows it before the VM's name")
+            Text::tr("“%1” is not a VMID; Proxmox shows the VMID before the VM's name")
                 .arg(arguments.positional.at(2)));
     }
     auto opened = openCastle(arguments.positional.first(), *console);
@@ -52,15 +52,16 @@ Async<int> adopt(Arguments arguments, const Console *console, std::stop_token st
     CASTELLO_CO_TRY(adoption, proposeAdoption(site, machine, QString::number(vmid), stop));
     console->print(explanationOf(adoption).join(u'\n'));
     if (!arguments.isConfirmed) {
-        const auto consent = console->confirm(Text::tr("Adopt it? Type yes:"), u"yes"_s);
+        const auto consent
+            = console->confirm(Text::tr("Adopt this VM into the castle? Type yes:"), u"yes"_s);
         if (!consent) {
             co_return std::unexpected(consent.error());
         }
     }
     CASTELLO_CO_TRY(vm, adoptVm(adoption, stop));
-    console->print(
-        Remedy(Text::tr("To see what a deploy does to it, run"), site->suggest(Suggestion::Plan))
-            .after(Text::tr("VM %1 is %2 now").arg(vm.id, machine)));
+    console->print(Remedy(Text::tr("To see what a deploy would change on this VM, run"),
+        site->suggest(Suggestion::Plan))
+            .after(Text::tr("VM %1 is now machine %2").arg(vm.id, machine)));
     console->printJson(toJson(adoption));
     co_return 0;
 }

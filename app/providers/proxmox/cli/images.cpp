@@ -91,9 +91,8 @@ Async<int> imagesList(Arguments arguments, const Console *console, std::stop_tok
 {
     CASTELLO_CO_TRY(images, findImages(arguments, console, stop));
     if (images.isEmpty()) {
-        console->print(
-            Text::tr("No Talos image lies on the castle's storages; a deploy fetches what it "
-                     "needs."));
+        console->print(Text::tr("There are no Talos images on the castle's storages. A deploy "
+                                "downloads the images that it needs."));
     }
     show(images, *console);
     co_return 0;
@@ -104,16 +103,17 @@ Async<int> imagesPrune(Arguments arguments, const Console *console, std::stop_to
     CASTELLO_CO_TRY(images, findImages(arguments, console, stop));
     images.removeIf([](const Found &found) { return found.image.isNeeded; });
     if (images.isEmpty()) {
-        console->print(Text::tr("Nothing to delete: no Talos image lies there that this castle "
-                                "does not use."));
+        console->print(Text::tr(
+            "Nothing to delete: there are no Talos images that this castle does not use."));
         show(images, *console);
         co_return 0;
     }
     show(images, *console);
-    console->note(
-        Text::tr("Other castles that use one of these fetch it again when they need it."));
+    console->note(Text::tr(
+        "If another castle uses one of these images, it downloads the image again when needed."));
     if (!arguments.isConfirmed) {
-        const auto consent = console->confirm(Text::tr("Delete them? Type yes:"), u"yes"_s);
+        const auto consent
+            = console->confirm(Text::tr("Delete these Talos images? Type yes:"), u"yes"_s);
         if (!consent) {
             co_return std::unexpected(consent.error());
         }
@@ -124,7 +124,7 @@ Async<int> imagesPrune(Arguments arguments, const Console *console, std::stop_to
             co_return std::unexpected(
                 Error(removed.error()).within(image.host.toString() + u' ' + image.volumeId));
         }
-        console->print(Text::tr("deleted: %1").arg(image.fileName));
+        console->print(Text::tr("image deleted: %1").arg(image.fileName));
     }
     co_return 0;
 }
@@ -146,21 +146,21 @@ Async<int> imagesAdd(Arguments arguments, const Console *console, std::stop_toke
         for (const MissingImage &image : *images) {
             const QString host = image.host.toString();
             list.append(QJsonObject {{u"host"_s, host}, {u"url"_s, image.url.toString()}});
-            console->print(Text::tr("%1 needs %2").arg(host, image.url.toString()));
+            console->print(Text::tr("%1 needs the image %2").arg(host, image.url.toString()));
             if (!file.path.isEmpty()) {
-                console->print(Text::tr("  sending %1 as %2").arg(file.path, image.fileName));
+                console->print(Text::tr("  uploading %1 as %2").arg(file.path, image.fileName));
                 CASTELLO_CO_CHECK(addCachedImage(cluster, image, file, stop));
             }
         }
     }
     console->print(file.path.isEmpty() && !list.isEmpty()
-            ? Remedy(Text::tr("Download exactly that image, then add it"),
+            ? Remedy(Text::tr("Download the missing Talos image from the URL above, then upload "
+                              "that exact file to the hosts with this command"),
                   SuggestedCommand {Suggestion::AddImage, arguments.scope(), {u"IMAGE"_s}})
                   .toString()
-            : isComplete
-            ? Text::tr("No image is missing.")
-            : Text::tr(
-                  "Other images are still missing; run the command without a file to list them."));
+            : isComplete ? Text::tr("No Talos image is missing.")
+                         : Text::tr("Other Talos images are still missing; run this command again "
+                                    "without a file to list them."));
     console->printJson({{file.path.isEmpty() ? u"missing"_s : u"added"_s, list}});
     co_return 0;
 }

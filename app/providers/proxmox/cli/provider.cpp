@@ -39,7 +39,8 @@ void showCertificate(const Console &console, const ServerLook &look)
                 look.issuer,
                 QLocale().toString(look.validUntil.toLocalTime(), QLocale::ShortFormat)));
     if (!look.carriesName) {
-        console.print(Text::tr("  made out for other names: %1").arg(look.names.join(u", "_s)));
+        console.print(Text::tr("  the certificate was issued for other names: %1")
+                .arg(look.names.join(u", "_s)));
     }
 }
 
@@ -129,13 +130,13 @@ Async<int> providerCommands(Arguments arguments, const Console *console, std::st
         1, arguments.isForTofu ? u"castello-tofu@pve!tofu"_s : QString(kUsualToken));
     if (!isTokenName(token)) {
         co_return failure(ErrorCode::InvalidInput,
-            Text::tr("“%1” names no token; write USER@REALM!NAME, like %2")
+            Text::tr("“%1” is not a token ID; use the format USER@REALM!NAME, for example %2")
                 .arg(token, kUsualToken));
     }
     const auto providers = providersOf<ProxmoxSettings>(opened->castle);
     for (const auto &[key, provider] : providers.asKeyValueRange()) {
-        console->note(Text::tr("# for %1, as root on one of its hosts; the token's secret is "
-                               "printed once:")
+        console->note(Text::tr("# for provider %1, run as root on one of its hosts; the token's "
+                               "secret is printed only once:")
                 .arg(key));
         const QStringList commands = setupCommands(provider,
             listedHosts(opened->castle, key),

@@ -81,8 +81,8 @@ public:
             confirm(this,
                 {u"deleteImages"_s,
                     Text::tr("Delete %n unused image(s)?", nullptr, int(m_unused.size())),
-                    Text::tr(
-                        "Other castles that use one of these fetch it again when they need it."),
+                    Text::tr("If another castle uses one of these images, it downloads the image "
+                             "again when needed."),
                     Text::tr("&Delete")},
                 [this] { run(m_unused, {}); });
         });
@@ -105,7 +105,7 @@ private:
             showError(m_site.error().toString());
             return;
         }
-        m_list->setPlainText(Text::tr("Waiting for the hosts…"));
+        m_list->setPlainText(Text::tr("Listing the images on the hosts…"));
         m_job.startAt<ImageInventory>(*m_site,
             std::bind_front(updateImages, unwanted, HttpFile {file, {}}),
             [this](const Result<ImageInventory> &found) {
@@ -122,10 +122,12 @@ private:
                 image.storage,
                 image.fileName,
                 QLocale().formattedDataSize(image.bytes),
-                image.isNeeded ? Text::tr("in use by this castle") : Text::tr("unused"));
+                image.isNeeded ? Text::tr("in use by this castle")
+                               : Text::tr("not used by this castle"));
         }
         for (const MissingImage &image : images.missing) {
-            lines << Text::tr("%1 needs %2").arg(image.host.toString(), image.url.toString());
+            lines << Text::tr("%1 needs the image %2")
+                         .arg(image.host.toString(), image.url.toString());
         }
         m_list->setPlainText(lines.join(u'\n'));
         m_unused = images.present;

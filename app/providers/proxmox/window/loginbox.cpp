@@ -31,7 +31,7 @@ LoginBox::LoginBox(QWidget *parent)
     , m_secret(new QLineEdit(this))
     , m_place(new QLabel(this))
     , m_connect(new QPushButton(tr("C&onnect"), this))
-    , m_commands(new CommandBox(tr("No token yet? &Commands that make one"), this))
+    , m_commands(new CommandBox(tr("No token yet? &Commands to create one"), this))
 {
     auto *column = new QVBoxLayout(this);
     column->setSpacing(Theme::instance()->gap());
@@ -48,7 +48,7 @@ LoginBox::LoginBox(QWidget *parent)
 void LoginBox::addFields()
 {
     m_kind->setObjectName(u"providerLoginKind"_s);
-    m_kind->addItem(tr("API token: only the rights that you give it"));
+    m_kind->addItem(tr("API token: only the privileges that you grant"));
     m_kind->addItem(tr("User and password"));
     m_name->setObjectName(u"providerToken"_s);
     m_secret->setObjectName(u"providerSecret"_s);
@@ -63,7 +63,7 @@ void LoginBox::addFields()
     m_nameLabel->setBuddy(m_name);
     m_secretLabel->setBuddy(m_secret);
     auto *form = new QFormLayout;
-    form->addRow(tr("&With"), m_kind);
+    form->addRow(tr("Sign in &with"), m_kind);
     form->addRow(m_nameLabel, m_name);
     form->addRow(m_secretLabel, m_secret);
     auto *row = new QHBoxLayout;
@@ -82,12 +82,13 @@ bool LoginBox::isPerson() const
 void LoginBox::followKind()
 {
     m_nameLabel->setText(isPerson() ? tr("&User") : tr("Token &ID"));
-    m_secretLabel->setText(isPerson() ? tr("Pas&sword") : tr("&Secret"));
+    m_secretLabel->setText(isPerson() ? tr("Pas&sword") : tr("Token &secret"));
     m_name->setToolTip(isPerson()
-            ? tr("With its realm: root@pam, name@pve")
+            ? tr("Include the realm, for example root@pam or name@pve")
             : tr("USER@REALM!NAME, as Proxmox lists it under Permissions, API Tokens"));
-    m_secret->setToolTip(isPerson() ? tr("A two-factor code is requested later")
-                                    : tr("Proxmox shows it once, when the token is made"));
+    m_secret->setToolTip(isPerson()
+            ? tr("A two-factor code is requested later")
+            : tr("Proxmox shows the secret only once, when the token is created"));
     if (isPerson() == m_name->text().contains(u'!')) {
         m_name->setText(isPerson() ? kUsualUser : kUsualToken);
     }
@@ -106,7 +107,8 @@ void LoginBox::setPlace(const QString &store, const QString &entry)
 {
     m_store = store;
     m_entry = entry;
-    QString text = tr("Kept as “%1” in %2, never in the castle. Empty: what is kept there already.")
+    QString text = tr("The secret is stored as “%1” in %2, never in the castle file. Leave empty "
+                      "to use the stored value.")
                        .arg(entry, store);
     if (isPerson()) {
         text += u' ' + tr("A two-factor code is requested when needed and never stored.");
@@ -142,9 +144,9 @@ Secret LoginBox::credentials() const
 void LoginBox::setCommands(const QStringList &commands)
 {
     QStringList words {
-        tr("Run these as root in a shell of a host (in the web interface: the host, Shell). The "
-           "token's secret is printed once, as “value”. The rights are no more than a deploy "
-           "needs; run them again after changing what is chosen below.")};
+        tr("Run these commands as root on a host (in the web interface: select the host, then "
+           "Shell). The token's secret is printed only once, as “value”. The commands grant only "
+           "the privileges that a deploy needs; run them again if you change the choices below.")};
     if (const QString note = grantNote(name(), true); !note.isEmpty()) {
         words.append(note + u'.');
     }

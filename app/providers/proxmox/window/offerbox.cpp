@@ -81,7 +81,7 @@ QString inOneLine(QByteArray pem)
 } // namespace
 
 OfferBox::OfferBox(QWidget *parent)
-    : QGroupBox(tr("3  What the castle uses"), parent)
+    : QGroupBox(tr("3  Hosts, storage and networks to use"), parent)
     , m_hosts(new QListWidget(this))
     , m_form(new QFormLayout(this))
     , m_storageNote(new QLabel(this))
@@ -106,12 +106,13 @@ void OfferBox::addChoices()
 {
     m_pool = addChoice(u"providerPool"_s,
         tr("&Resource pool"),
-        tr("Every machine of the castle is in this resource pool; one of its own keeps rights "
-           "narrow"));
-    m_disks = addChoice(u"providerDisks"_s, tr("&Disks on"), tr("Storage for the machines' disks"));
+        tr("All machines of the castle are created in this resource pool. A dedicated pool limits "
+           "the privileges that the token needs"));
+    m_disks
+        = addChoice(u"providerDisks"_s, tr("&Disk storage"), tr("Storage for the machines' disks"));
     m_images = addChoice(u"providerImages"_s,
-        tr("I&mages on"),
-        tr("Storage for the boot image; it must take the content type “import” or “iso”"));
+        tr("I&mage storage"),
+        tr("Storage for the boot image; it must allow the content type “import” or “iso”"));
     m_storageNote->setObjectName(u"providerStorageNote"_s);
     m_storageNote->setProperty("role", u"muted"_s);
     m_storageNote->setTextFormat(Qt::PlainText);
@@ -119,9 +120,8 @@ void OfferBox::addChoices()
     m_storageNote->setWordWrap(true);
     m_form->addRow(QString(), m_storageNote);
     m_authority->setObjectName(u"providerAuthority"_s);
-    m_authority->setToolTip(
-        tr("Proxmox renews a server's certificate within two years; its authority stays for ten "
-           "and signs the certificates of all hosts"));
+    m_authority->setToolTip(tr("Proxmox renews a server's certificate within two years. Its CA is "
+                               "valid for ten years and signs the certificates of all hosts"));
     m_form->addRow(QString(), m_authority);
     connect(m_authority, &QCheckBox::toggled, this, &OfferBox::changed);
 }
@@ -149,8 +149,8 @@ void OfferBox::connectProviders(const QStringList &networks)
     m_bridges.clear();
     for (const QString &network : networks) {
         auto *choice = addChoice(u"providerBridge-"_s + network,
-            tr("Bridge of %1").arg(network),
-            tr("Bridge or virtual network of Proxmox that leads to this network"));
+            tr("Bridge for %1").arg(network),
+            tr("Proxmox bridge or VNet that connects to this network"));
         m_bridges.insert(network, choice);
     }
 }
@@ -269,8 +269,9 @@ void OfferBox::tellStorages()
     const QList<ProxmoxStorage> storages = commonStorages(m_survey->view, hosts());
     QStringList lines;
     if (storages.isEmpty() && !hosts().isEmpty()) {
-        lines.append(tr("The token is shown no storage of these hosts: it lacks the rights, or "
-                        "they share none. Write the names, and see below."));
+        lines.append(
+            tr("The token sees no storage on these hosts: either it lacks privileges, or the hosts "
+               "have no storage in common. Type the storage names, and see the check below."));
     }
     if (const auto *disks = findStorage(storages, m_disks->currentText())) {
         lines.append(tr("%1 has %2 free.")
@@ -286,7 +287,7 @@ void OfferBox::tellStorages()
         ProxmoxSettings provider;
         provider.diskStorage = m_disks->currentText().trimmed();
         provider.imageStorage = place->name;
-        lines.append(tr("No storage takes the content type “%1”. Allow it, for example with "
+        lines.append(tr("No storage allows the content type “%1”. Allow it, for example with "
                         "“pvesm set %2 --content %3”, and check again.")
                 .arg(type, shellWord(place->name), contentToAllow(provider, server, *place)));
     }

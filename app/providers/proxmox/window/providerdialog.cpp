@@ -80,8 +80,9 @@ void ProviderDialog::addHead(const QString &key)
     column->setSpacing(theme.wideGap());
     m_name->setObjectName(u"providerName"_s);
     m_name->setText(key);
-    m_name->setToolTip(tr("What the castle calls this Proxmox; hosts are home/pve"));
-    auto *label = new QLabel(tr("&Name in the castle"), this);
+    m_name->setToolTip(tr("The name of this provider in the castle file. With the name “home”, "
+                          "host pve is written as home/pve"));
+    auto *label = new QLabel(tr("Provider &name in the castle"), this);
     label->setBuddy(m_name);
     auto *row = new QHBoxLayout;
     row->addWidget(label);
@@ -114,7 +115,7 @@ void ProviderDialog::addFoot()
     m_doing->setTextFormat(Qt::PlainText);
     m_progress->setRange(0, 0);
     m_progress->setTextVisible(false);
-    m_progress->setAccessibleName(tr("Progress"));
+    m_progress->setAccessibleName(tr("Progress of the connection to Proxmox VE"));
     m_progress->setFixedHeight(theme.smallGap());
     m_stop->setObjectName(u"providerStop"_s);
     m_stop->setAutoDefault(false);
@@ -254,7 +255,8 @@ void ProviderDialog::look()
 {
     if (!m_server->url().isValid()) {
         showError({ErrorCode::InvalidInput,
-            tr("This is not an address; write it like 192.168.1.10 or https://pve.lan:8006"),
+            tr("This is not a valid address; use a form such as 192.168.1.10 or "
+               "https://pve.lan:8006"),
             {},
             {}});
         return;
@@ -300,10 +302,10 @@ void ProviderDialog::askWhetherAllowed(const Error &error)
 {
     QMessageBox *question = makeQuestion(this,
         u"allowQuestion"_s,
-        tr("Send “%1” to %2, too?").arg(entry(), m_server->url().toString()),
+        tr("Send the credentials “%1” to %2, too?").arg(entry(), m_server->url().toString()),
         error.message);
     const QPushButton *send
-        = addAnswer(question, u"allowServer"_s, tr("&Send"), QMessageBox::AcceptRole);
+        = addAnswer(question, u"allowServer"_s, tr("&Send credentials"), QMessageBox::AcceptRole);
     question->setDefaultButton(question->addButton(tr("&Cancel"), QMessageBox::RejectRole));
     connect(send, &QPushButton::clicked, this, [this, url = m_server->url(), trusted = trust()] {
         m_connector->ask(url, trusted, entry(), {}, ProviderConnector::Kept::AllowHere);

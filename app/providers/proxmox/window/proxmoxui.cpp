@@ -51,8 +51,8 @@ ProviderUi proxmoxUi()
         .kind = ProxmoxSettings::kind(),
         .connectText = Text::tr("&Connect to Proxmox VE…"),
         .connectButton = Text::tr("Connect to Pro&xmox VE…"),
-        .connectPurpose = Text::tr("Brings a Proxmox server's hosts into the castle: certificate, "
-                                   "token, rights, storages"),
+        .connectPurpose = Text::tr("Adds the hosts of a Proxmox server to the castle, and sets up "
+                                   "its certificate, token, privileges and storages"),
         .connect = makeDialog,
         .openText = Text::tr("Open &in Proxmox"),
         .page = pageOf,

@@ -47,7 +47,7 @@ QUrl providerUrl(const QString &typed)
 }
 
 ServerBox::ServerBox(QWidget *parent)
-    : QGroupBox(tr("1  Server"), parent)
+    : QGroupBox(tr("1  Proxmox server"), parent)
     , m_address(new QLineEdit(this))
     , m_look(new QPushButton(tr("Ch&eck server"), this))
     , m_notice(new NoticeBar(this))
@@ -73,7 +73,8 @@ void ServerBox::addAddress()
 {
     m_address->setObjectName(u"providerAddress"_s);
     m_address->setPlaceholderText(u"https://192.168.1.10:8006"_s);
-    m_address->setToolTip(tr("As in the browser: name or address of any host of the cluster"));
+    m_address->setToolTip(tr(
+        "The name or IP address of any host in the Proxmox cluster, as you enter it in a browser"));
     m_look->setObjectName(u"providerLook"_s);
     m_look->setToolTip(tr("Checks the server's certificate; nothing secret is sent"));
     m_look->setAutoDefault(false);
@@ -97,9 +98,9 @@ void ServerBox::addCertificate()
     m_where->setTextFormat(Qt::PlainText);
     m_where->setWordWrap(true);
     m_where->setText(
-        tr("Compare it with the SHA-256 fingerprint that the server itself shows: in its web "
-           "interface under the host, System, Certificates, View Certificate of pve-ssl.pem; or on "
-           "the host with “pvenode cert info”."));
+        tr("Compare this fingerprint with the SHA-256 fingerprint that the server itself shows: in "
+           "its web interface under the host, System, Certificates, View Certificate of "
+           "pve-ssl.pem; or on the host with “pvenode cert info”."));
     m_trust->setObjectName(u"providerTrust"_s);
     m_trust->setAutoDefault(false);
     auto *row = new QHBoxLayout;
@@ -168,7 +169,7 @@ void ServerBox::tellStanding()
     using Standing = ServerFinding::Standing;
     const ServerLook &look = m_finding->look;
     const QString facts
-        = tr("Signed by %1, valid until %2.")
+        = tr("The certificate is signed by %1 and valid until %2.")
               .arg(look.issuer, QLocale().toString(look.validUntil.date(), QLocale::ShortFormat));
     const bool isChanged = m_finding->standing == Standing::Changed;
     if (m_finding->standing == Standing::Trusted) {
@@ -187,15 +188,16 @@ void ServerBox::tellStanding()
         m_notice->tell(u"warning"_s,
             IconTint::Warning,
             {tr("This is not the certificate that the castle trusts."),
-                tr("Either it was renewed, or somebody else answers at this address. Nothing was "
-                   "sent. Trust it only after comparing the fingerprint."),
+                tr("Either the certificate was renewed, or a different server responds at this "
+                   "address. Nothing was sent. Trust the certificate only after comparing the "
+                   "fingerprint."),
                 facts,
                 nameNote()});
     } else {
         m_notice->tell(u"warning"_s,
             IconTint::Warning,
-            {tr("Is this your server?"),
-                tr("Its certificate is self-signed, as usual for Proxmox, so it cannot be "
+            {tr("Is this your Proxmox server?"),
+                tr("The server's certificate is self-signed, as usual for Proxmox, so it cannot be "
                    "verified. Nothing secret was sent yet."),
                 facts,
                 nameNote()});

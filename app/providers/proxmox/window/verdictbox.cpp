@@ -40,9 +40,9 @@ QStringList mendingCommands(const ProxmoxSettings &provider, const ProviderSurve
 } // namespace
 
 VerdictBox::VerdictBox(QWidget *parent)
-    : QGroupBox(tr("4  Check"), parent)
+    : QGroupBox(tr("4  Check the requirements for a deploy"), parent)
     , m_notice(new NoticeBar(this))
-    , m_commands(new CommandBox(tr("Commands that &give the missing rights"), this))
+    , m_commands(new CommandBox(tr("Commands that &grant the missing privileges"), this))
     , m_again(new QPushButton(tr("Chec&k again"), this))
 {
     m_notice->setObjectName(u"providerVerdict"_s);
@@ -78,7 +78,8 @@ void VerdictBox::judge(
     const auto doubts = int(findings.size() - errors
         - std::ranges::count(findings, Severity::Hint, &Diagnostic::severity));
     if (errors + doubts == 0) {
-        lines.prepend(tr("Proxmox VE %1 has what a deploy needs, and the token has the rights.")
+        lines.prepend(tr("Proxmox VE %1 has everything that a deploy needs, and the token has the "
+                         "required privileges.")
                 .arg(view.release.version));
         m_notice->tell(u"success"_s, IconTint::Ok, lines);
     } else {
@@ -89,8 +90,8 @@ void VerdictBox::judge(
                 : tr("A deploy would work, with %n warning(s).", nullptr, doubts));
         m_notice->tell(u"warning"_s, IconTint::Warning, lines);
     }
-    QStringList words {
-        tr("Run these as root in a shell of a host, then check again. They may be run twice.")};
+    QStringList words {tr("Run these commands as root on a host, then check again. It is safe to "
+                          "run them more than once.")};
     if (const QString note = grantNote(view.token, true); !note.isEmpty()) {
         words.append(note + u'.');
     }

@@ -35,7 +35,8 @@ Result<AccessKeys> keysFromText(const Secret &text)
     if (!rest.isEmpty() || !keys.isPlausible()) {
         wipe(keys.id); // it may be the whole of another secret
         return failure(ErrorCode::InvalidInput,
-            Text::tr("These are no AWS keys; enter them as ACCESS_KEY_ID:SECRET_ACCESS_KEY."));
+            Text::tr(
+                "These are not valid AWS keys; enter them as ACCESS_KEY_ID:SECRET_ACCESS_KEY."));
     }
     return keys;
 }

@@ -133,7 +133,8 @@ Async<XmlElement> readMade(
     XmlElement made = answer.xml.at(path);
     if (made.text(key).isEmpty()) {
         co_return failure(ErrorCode::UnknownOutcome,
-            Text::tr("AWS did not say what %1 has made; that has to be looked up.")
+            Text::tr("The AWS response to %1 does not identify the created resource, so the result "
+                     "is unknown and must be checked.")
                 .arg(form.call().action));
     }
     co_return made;
@@ -143,7 +144,8 @@ Result<void> PageTrail::follow(const QString &token, const QString &action)
 {
     if (m_tokens.contains(token) || m_tokens.size() >= kMostPages) {
         return failure(ErrorCode::Unexpected,
-            Text::tr("AWS's answer to %1 has no last page; try again later.").arg(action));
+            Text::tr("The AWS response to %1 keeps returning more pages; try again later.")
+                .arg(action));
     }
     m_tokens.append(token);
     return {};
@@ -152,7 +154,7 @@ Result<void> PageTrail::follow(const QString &token, const QString &action)
 std::unexpected<Error> incompleteAnswer(const QString &action, const QString &what)
 {
     return failure(ErrorCode::Unexpected,
-        Text::tr("AWS's answer to %1 is incomplete; try again later.").arg(action),
+        Text::tr("The AWS response to %1 is incomplete; try again later.").arg(action),
         u"no "_s + what);
 }
 

@@ -62,13 +62,13 @@ Result<void> checkLaunch(const Launch &launch)
     static const QRegularExpression token(u"\\A[!-~]{1,64}\\z"_s);
     if (!launch.clientToken.contains(token)) {
         return failure(ErrorCode::InvalidInput,
-            Text::tr("A machine was to be launched without a valid client token; report this as a "
-                     "bug."));
+            Text::tr("Castello tried to launch an instance without a valid client token; report "
+                     "this as a bug."));
     }
     if (const qsizetype size = launch.userData.reveal().size(); size > kLongestUserData) {
         return failure(ErrorCode::InvalidInput,
-            Text::tr("The machine config takes %1 bytes as user data, and AWS allows %2; leave "
-                     "large patches or inline manifests out.")
+            Text::tr("The machine config is %1 bytes as user data, but AWS allows at most %2; "
+                     "remove large patches or inline manifests.")
                 .arg(size)
                 .arg(kLongestUserData));
     }

@@ -47,15 +47,15 @@ Result<AccessKeys> keysPrintedBy(QProcess &process, const QString &program)
     if (process.state() == QProcess::NotRunning
         && (process.error() != QProcess::UnknownError || process.exitCode() != 0)) {
         return failure(ErrorCode::PermissionDenied,
-            Text::tr("%1 gave no AWS keys; run it in a terminal to see why.").arg(program),
+            Text::tr("%1 returned no AWS keys; run it in a terminal to see why.").arg(program),
             process.error() == QProcess::UnknownError
                 ? u"exit code %1%2"_s.arg(process.exitCode()).arg(awsErrorPrintedBy(process))
                 : process.errorString());
     }
     if (!keys) {
         return failure(ErrorCode::InvalidInput,
-            Text::tr("%1 printed no AWS keys; a credential_process prints JSON "
-                     "with Version 1, AccessKeyId and SecretAccessKey.")
+            Text::tr("%1 printed no AWS keys; a credential_process must print JSON with Version 1, "
+                     "AccessKeyId and SecretAccessKey.")
                 .arg(program));
     }
     return *keys;
@@ -79,8 +79,8 @@ Async<AccessKeys> runKeyCommand(KeyCommand command,
     const QString path = pathOfProgram(program, environment);
     if (path.isEmpty()) {
         co_return failure(ErrorCode::NotFound,
-            Text::tr("%1, which is to give the AWS keys, was not found; install it, or name it by "
-                     "its whole path.")
+            Text::tr("%1, the program that provides the AWS keys, was not found; install it, or "
+                     "specify its full path.")
                 .arg(program));
     }
     std::stop_source over;
@@ -113,7 +113,8 @@ Async<AccessKeys> runKeyCommand(KeyCommand command,
     }
     if (isLate) {
         co_return failure(ErrorCode::Timeout,
-            Text::tr("%1 gave no AWS keys in time; run it in a terminal to see what it waits for.")
+            Text::tr("%1 timed out without returning AWS keys; run it in a terminal to see what it "
+                     "is waiting for.")
                 .arg(program));
     }
     co_return keys;

@@ -32,8 +32,8 @@ Result<AccessKeys> keysOfEnvironment(const QProcessEnvironment &environment)
         Secret(environment.value(u"AWS_SESSION_TOKEN"_s).toUtf8())};
     if (!keys.isPlausible()) {
         return failure(ErrorCode::InvalidInput,
-            Text::tr("AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY hold no pair of AWS keys; set "
-                     "both, or neither."));
+            Text::tr("AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY do not contain a valid pair of "
+                     "AWS keys; set both, or neither."));
     }
     return keys;
 }
@@ -52,7 +52,7 @@ Result<Secret> readProfileFile(
     }
     if (!file.open(QIODevice::ReadOnly | QIODevice::Unbuffered)) {
         return failure(ErrorCode::PermissionDenied,
-            Text::tr("%1 cannot be read; check whose it is.").arg(path),
+            Text::tr("%1 cannot be read; check the file's owner and permissions.").arg(path),
             file.errorString());
     }
     return Secret(file.read(std::min(file.size(), kLongestProfileFile)));
@@ -76,9 +76,9 @@ QString loginAdvice(NeedsAwsCli::Login login, const QString &profile)
     const QString word = localShellWord(profile);
     switch (login) {
     case NeedsAwsCli::Login::SingleSignOn:
-        return Text::tr("Sign in with: %1").arg(u"aws sso login --profile "_s + word);
+        return Text::tr("Sign in to AWS with: %1").arg(u"aws sso login --profile "_s + word);
     case NeedsAwsCli::Login::Console:
-        return Text::tr("Sign in with: %1").arg(u"aws login --profile "_s + word);
+        return Text::tr("Sign in to AWS with: %1").arg(u"aws login --profile "_s + word);
     case NeedsAwsCli::Login::Mfa:
         return Text::tr("The profile needs an MFA code, which Castello cannot ask for. Enter it in "
                         "a terminal, and the AWS CLI keeps the session: %1")
@@ -86,7 +86,7 @@ QString loginAdvice(NeedsAwsCli::Login login, const QString &profile)
     case NeedsAwsCli::Login::Other:
         break;
     }
-    return Text::tr("To see the reason, run: %1")
+    return Text::tr("To see why the AWS CLI failed, run: %1")
         .arg(u"aws sts get-caller-identity --profile "_s + word);
 }
 
@@ -99,9 +99,10 @@ Async<AccessKeys> askAwsCli(QString profile,
         {u"aws"_s, u"configure"_s, u"export-credentials"_s, u"--profile="_s + profile}};
     auto keys = co_await runKeyCommand(command, environment, kProgramPatience, stop);
     if (!keys && keys.error().code == ErrorCode::NotFound) {
-        keys.error().message = Text::tr("The AWS profile “%1” has no keys of its own; install "
-                                        "version 2 of the AWS CLI, which Castello asks for them.")
-                                   .arg(profile);
+        keys.error().message
+            = Text::tr("The AWS profile “%1” does not contain keys; install version 2 of the AWS "
+                       "CLI, which Castello uses to get them.")
+                  .arg(profile);
     } else if (!keys
         && (keys.error().code == ErrorCode::PermissionDenied
             || keys.error().code == ErrorCode::Timeout)) {

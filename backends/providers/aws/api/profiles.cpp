@@ -78,8 +78,8 @@ Result<Profile> plainKeysOf(const ProfileSection &section, const QString &name)
         Secret(section.value("aws_session_token").toByteArray())};
     if (!keys.isPlausible()) {
         return failure(ErrorCode::InvalidInput,
-            Text::tr("The keys of the AWS profile “%1” are incomplete or no keys; enter them "
-                     "again with: aws configure")
+            Text::tr("The keys of the AWS profile “%1” are incomplete or invalid; enter them again "
+                     "with: aws configure")
                 .arg(name));
     }
     return keys;
@@ -90,8 +90,8 @@ Result<Profile> commandOf(QByteArrayView line, const QString &name)
     const auto words = splitWords(QString::fromUtf8(line));
     if (!words || words->isEmpty()) {
         return failure(ErrorCode::InvalidInput,
-            Text::tr("The credential_process of the AWS profile “%1” is empty or leaves a quote "
-                     "open; correct it.")
+            Text::tr("The credential_process of the AWS profile “%1” is empty or has an unclosed "
+                     "quote; correct it.")
                 .arg(name));
     }
     return KeyCommand {*words};
@@ -117,8 +117,8 @@ Result<Profile> findProfile(const ProfileFiles &files, const QString &name)
     const auto config = sectionOf(files.config.reveal(), name, ProfileFile::Config);
     if (!own && !config) {
         return failure(ErrorCode::NotFound,
-            Text::tr("There is no AWS profile “%1”; make it with “aws configure”, or name an entry "
-                     "of the key store as the provider's credentials.")
+            Text::tr("There is no AWS profile “%1”; create it with “aws configure”, or set the "
+                     "provider's credentials to an entry in the key store.")
                 .arg(name));
     }
     ProfileSection all = config.value_or(ProfileSection());

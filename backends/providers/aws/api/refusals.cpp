@@ -68,48 +68,51 @@ std::pair<ErrorCode, QString> meaningOf(const Refusal &refusal, const RefusedCal
     switch (causeOf(refusal)) {
     case Cause::Throttled:
         return {ErrorCode::Unreachable,
-            Text::tr("AWS gets too many requests from this account in %1; try again in a minute.")
+            Text::tr("AWS is throttling requests from this account in %1; try again in a minute.")
                 .arg(call.region)};
     case Cause::Fault:
         if (call.isRead) {
             return {ErrorCode::Unreachable,
-                Text::tr("AWS has a fault of its own in %1; try again later.").arg(call.region)};
+                Text::tr("AWS reported an internal error in %1; try again later.")
+                    .arg(call.region)};
         }
         return {ErrorCode::UnknownOutcome,
-            Text::tr("AWS failed during %1; whether it was done has to be looked up.").arg(right)};
+            Text::tr("AWS reported an internal error during %1; check whether the operation was "
+                     "carried out.")
+                .arg(right)};
     case Cause::NoCapacity:
         return {ErrorCode::Conflict,
-            Text::tr("AWS has no such machine free in this zone; try again later, or choose "
-                     "another instance type.")};
+            Text::tr("AWS has no capacity for this instance type in this zone; try again later, or "
+                     "choose another instance type.")};
     case Cause::Quota:
         return {ErrorCode::Conflict,
-            Text::tr("A quota of this AWS account in %1 is used up; ask for more under Service "
-                     "Quotas in the AWS console, or remove what is not needed.")
+            Text::tr("This AWS account has reached a quota in %1; request an increase under "
+                     "Service Quotas in the AWS console, or delete resources that you do not need.")
                 .arg(call.region)};
     case Cause::Unknown:
         return {ErrorCode::NotFound,
-            Text::tr("AWS does not know what %1 names: it is gone, or too new; plan again in a "
-                     "minute.")
+            Text::tr("AWS cannot find the resource for the operation %1: it was deleted, or is too "
+                     "new to be visible. Plan again in a minute.")
                 .arg(right)};
     case Cause::InUse:
         return {ErrorCode::Conflict,
-            Text::tr("AWS refused %1 because something still uses it; remove that first, or try "
-                     "again in a few minutes.")
+            Text::tr("AWS refused %1 because the resource is still in use; remove the resources "
+                     "that use it, or try again in a few minutes.")
                 .arg(right)};
     case Cause::Exists:
         return {ErrorCode::Conflict,
-            Text::tr("AWS refused %1 because the name, address or rule is taken; plan again to see "
-                     "what is there.")
+            Text::tr("AWS refused %1 because the name, address or rule already exists; plan again "
+                     "to see the current state.")
                 .arg(right)};
     case Cause::WrongState:
         return {ErrorCode::Conflict,
-            Text::tr("AWS refused %1 in the state that the machine is in; try again when it has "
-                     "started or stopped.")
+            Text::tr("AWS refused %1 because of the instance's current state; try again when the "
+                     "instance has started or stopped.")
                 .arg(right)};
     case Cause::TokenReused:
         return {ErrorCode::Conflict,
-            Text::tr("AWS was asked for this machine before, with other settings; plan again to "
-                     "see what is there.")};
+            Text::tr("AWS already received a request for this instance with different settings; "
+                     "plan again to see the current state.")};
     case Cause::Protected:
         if (call.action == u"CreateLoadBalancer") {
             return {ErrorCode::PermissionDenied,
@@ -118,13 +121,14 @@ std::pair<ErrorCode, QString> meaningOf(const Refusal &refusal, const RefusedCal
                     .arg(call.region)};
         }
         return {ErrorCode::PermissionDenied,
-            Text::tr("AWS does not permit %1 here; if the object is protected against deletion, "
-                     "switch that off first.")
+            Text::tr("AWS does not permit %1 on this resource; if it has deletion protection, turn "
+                     "that off first.")
                 .arg(right)};
     case Cause::NoRight:
         return {ErrorCode::PermissionDenied,
-            Text::tr("These AWS keys may not do %1; allow it in the policy of their user or role. "
-                     "“castello provider policy” prints all permissions that Castello needs.")
+            Text::tr(
+                "These AWS keys lack permission for %1; allow it in the policy of their user or "
+                "role. “castello provider policy” prints all permissions that Castello needs.")
                 .arg(missingPermissions(refusal, call))};
     case Cause::BadKeys:
         return {ErrorCode::PermissionDenied,
@@ -137,8 +141,8 @@ std::pair<ErrorCode, QString> meaningOf(const Refusal &refusal, const RefusedCal
                      "and check the clock.")};
     case Cause::NotEnabled:
         return {ErrorCode::PermissionDenied,
-            Text::tr("This AWS account is not enabled for %1 in %2; see to that in the AWS "
-                     "console.")
+            Text::tr("This AWS account is not enabled for the operation %1 in %2; enable it in the "
+                     "AWS console.")
                 .arg(right, call.region)};
     case Cause::Unverified:
         return {ErrorCode::PermissionDenied,
@@ -152,13 +156,14 @@ std::pair<ErrorCode, QString> meaningOf(const Refusal &refusal, const RefusedCal
                      "instanceType to t3.small or m7i-flex.large.")};
     case Cause::BadValue:
         return {ErrorCode::InvalidInput,
-            Text::tr("AWS refused a value of %1; correct it in the castle.").arg(right)};
+            Text::tr("AWS rejected a parameter of %1; correct the value in the castle file.")
+                .arg(right)};
     case Cause::DryRun:
     case Cause::Other:
         break;
     }
     return {ErrorCode::Unexpected,
-        Text::tr("AWS refused %1; look up its code in AWS's API reference.").arg(right)};
+        Text::tr("AWS refused %1; look up the error code in the AWS API reference.").arg(right)};
 }
 
 } // namespace

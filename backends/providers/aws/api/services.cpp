@@ -30,7 +30,8 @@ Result<SocketAddress> endpointOf(Service service, const QString &region)
     static const QRegularExpression form(u"\\A(?!cn-)[a-z]{2}(-gov)?-[a-z]{1,20}-[0-9]{1,2}\\z"_s);
     if (!region.contains(form)) {
         return failure(ErrorCode::InvalidInput,
-            Text::tr("“%1” is no region of amazonaws.com; name one such as eu-central-1.")
+            Text::tr(
+                "“%1” is not an AWS region under amazonaws.com; use a region such as eu-central-1.")
                 .arg(region));
     }
     return SocketAddress {u"%1.%2.amazonaws.com"_s.arg(factsOf(service).name, region), 443};

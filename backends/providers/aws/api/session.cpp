@@ -57,13 +57,15 @@ Error unreadableAnswer(const Errand &errand, const QString &host)
 {
     if (errand.isRead) {
         return {ErrorCode::Unexpected,
-            Text::tr("The answer of %1 is not one of AWS; check whether a proxy stands between.")
+            Text::tr("The response from %1 is not an AWS response; check whether a proxy "
+                     "intercepts the connection.")
                 .arg(host),
             errand.action,
             {}};
     }
     return {ErrorCode::UnknownOutcome,
-        Text::tr("The answer of %1 cannot be read; whether it was done has to be looked up.")
+        Text::tr(
+            "The response from %1 cannot be read; check whether the operation was carried out.")
             .arg(host),
         errand.action,
         {}};
@@ -74,7 +76,7 @@ Error asSeenByErrand(Error error, const Errand &errand, const QString &host)
 {
     if (errand.isRead && error.code == ErrorCode::UnknownOutcome) {
         error.code = ErrorCode::Timeout;
-        error.message = Text::tr("%1 did not answer; check the network, and try again.").arg(host);
+        error.message = Text::tr("%1 did not respond; check the network, and try again.").arg(host);
     }
     return error;
 }

@@ -14,9 +14,9 @@ Result<ProxmoxCapabilities> ProxmoxCapabilities::of(const ProxmoxRelease &releas
     if (server.m_release < Release(8, 0)) {
         return failure(ErrorCode::InvalidInput,
             QCoreApplication::translate("castello::Proxmox",
-                "This server runs Proxmox VE %1, which knows no rights on bridges, answers other "
-                "calls in another way and gets no security updates any more; update it to 8.0 or "
-                "later.")
+                "This server runs Proxmox VE %1, which does not support privileges on bridges, has "
+                "a different API behaviour and no longer gets security updates. Upgrade it to 8.0 "
+                "or later.")
                 .arg(release.version));
     }
     return server;

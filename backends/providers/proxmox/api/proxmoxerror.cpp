@@ -58,17 +58,18 @@ Error explainForbidden(const QString &sentence)
     const auto match = place.match(sentence);
     const auto tagged = tag.match(sentence);
     const QString message = tagged.hasMatch()
-        ? Text::tr("The data centre restricts tags, and “%1” is not among those that are "
-                   "allowed; as the administrator add it under Datacenter, Options, User Tag "
-                   "Access, or set that to “free”.")
+        ? Text::tr("The Proxmox datacenter restricts tags, and “%1” is not allowed. As an "
+                   "administrator, add the tag under Datacenter, Options, User Tag Access, or set "
+                   "that option to “free”.")
               .arg(tagged.captured(1))
         : match.hasMatch()
-        ? Text::tr("The token lacks the right %2 on %1. “castello provider check” prints the "
-                   "commands that give what a deploy needs; by hand, give it to the token, and "
-                   "to its user only if that one is there for Castello alone.")
+        ? Text::tr("The token lacks the privilege %2 on %1. “castello provider check” prints the "
+                   "commands that grant the privileges that a deploy needs. If you grant it by "
+                   "hand, grant it to the token; grant it to the token's user only if that user is "
+                   "dedicated to Castello.")
               .arg(match.captured(1), match.captured(2))
-        : Text::tr("The token may not do this; “castello provider check” says which right is "
-                   "missing, and how to give it.");
+        : Text::tr("The token lacks a privilege for this operation; “castello provider check” "
+                   "shows which one is missing and how to grant it.");
     return {ErrorCode::PermissionDenied, message, sentence, {}};
 }
 
@@ -89,63 +90,67 @@ Error explainSentence(const QString &sentence)
     };
     if (const auto match = locked.match(sentence); match.hasMatch()) {
         return error(ErrorCode::Conflict,
-            Text::tr("The VM is locked (%1); wait until that has ended, or have an "
-                     "administrator unlock the VM.")
+            Text::tr("The VM is locked (%1); wait until the lock is released, or ask an "
+                     "administrator to unlock the VM.")
                 .arg(match.captured(1)));
     }
     if (namesLockTimeout(sentence)) {
         return error(ErrorCode::Conflict,
-            Text::tr("Something else is at work on the VM or the storage; try again when it has "
-                     "ended."));
+            Text::tr(
+                "Another task is using the VM or the storage; try again when it has finished."));
     }
     if (has(QLatin1StringView("file change by other user"))) {
         return error(ErrorCode::Conflict,
-            Text::tr("The VM's configuration was changed meanwhile; look at it and try again."));
+            Text::tr(
+                "The VM's configuration was changed in the meantime; check it and try again."));
     }
     if (has(QLatin1StringView("already exists"))) {
         return error(ErrorCode::Conflict,
-            Text::tr("What was to be made exists already; look at whose it is."));
+            Text::tr("The resource that Castello tried to create already exists in Proxmox; check "
+                     "who owns it."));
     }
     if (has(kCannotLink)) {
         return error(ErrorCode::InvalidInput,
-            Text::tr("The template's storage cannot hold linked clones; write “linkedClone: "
+            Text::tr("The template's storage does not support linked clones; set “linkedClone: "
                      "false”, or move the template's disk to another storage."));
     }
     if (has(QLatin1StringView("already running"))) {
-        return error(ErrorCode::Conflict, Text::tr("The VM runs already."));
+        return error(ErrorCode::Conflict, Text::tr("The VM is already running."));
     }
     if (has(QLatin1StringView("is running - destroy failed"))
         || has(QLatin1StringView("protection mode enabled"))
         || has(QLatin1StringView("still in use"))) {
         return error(ErrorCode::Conflict,
-            Text::tr("It cannot be taken away while it runs, is protected or is in use."));
+            Text::tr("Proxmox cannot delete the VM or volume while it is running, protected or in "
+                     "use."));
     }
     if (has(QLatin1StringView("hostname lookup"))) {
         return error(ErrorCode::NotFound,
-            Text::tr("The Proxmox server knows no host of that name; correct it in the castle."));
+            Text::tr("The Proxmox server has no host with that name; correct the name in the "
+                     "castle file."));
     }
     if (has(QLatin1StringView("does not exist")) || has(QLatin1StringView("no such task"))) {
         return error(ErrorCode::NotFound,
-            Text::tr("What was asked for does not exist on the Proxmox server."));
+            Text::tr("The requested resource does not exist on the Proxmox server."));
     }
     if (has(QLatin1StringView("no quorum"))) {
         return error(ErrorCode::Unreachable,
-            Text::tr("The Proxmox cluster has no quorum and changes nothing now; bring enough "
-                     "of its hosts back."));
+            Text::tr("The Proxmox cluster has no quorum and accepts no changes; bring enough of "
+                     "its hosts back online."));
     }
     if (has(QLatin1StringView("No space left on device"))
         || has(QLatin1StringView("Insufficient free space"))
         || has(QLatin1StringView("out of space"))
         || has(QLatin1StringView("download failed: exit code 3"))) { // wget could not write
         return error(ErrorCode::Conflict,
-            Text::tr("The storage has no space left; make room there and run again."));
+            Text::tr("The storage is full; free some space on it and run again."));
     }
     if (sentence == QLatin1StringView("unexpected status")) {
         return error(ErrorCode::UnknownOutcome,
-            Text::tr("The task was broken off, as happens when the host restarts; what it did "
-                     "has to be looked up. Run again to go on."));
+            Text::tr("The Proxmox task was interrupted, for example by a restart of the host, so "
+                     "its result is unknown. Run again to continue."));
     }
-    return error(ErrorCode::Unexpected, Text::tr("Proxmox could not do it: %1").arg(sentence));
+    return error(ErrorCode::Unexpected, Text::tr("Proxmox reported an error: %1").arg(sentence));
 }
 
 Error explainRefusedValue(const Words &words)
@@ -181,15 +186,16 @@ Error explainProxmoxAnswer(const HttpResponse &response, const QString &server, 
     }
     if (response.status == 595) {
         return {ErrorCode::Unreachable,
-            Text::tr("%1 cannot reach the host that this is about; check that the host is up.")
+            Text::tr("%1 cannot reach the Proxmox host that must handle this request; check that "
+                     "the host is up.")
                 .arg(server),
             words.sentence,
             {}};
     }
     if (response.status > 595) {
         return {isRead ? ErrorCode::Unreachable : ErrorCode::UnknownOutcome,
-            Text::tr("%1 passed the request on and got no answer; whether it was done has to be "
-                     "looked up.")
+            Text::tr("%1 forwarded the request to another host and got no response; check whether "
+                     "the operation was carried out.")
                 .arg(server),
             words.sentence,
             {}};
@@ -233,7 +239,7 @@ Error explainTaskFailure(const Upid &task, const QString &exitStatus, const QStr
     if (error.code == ErrorCode::Unreachable) { // without quorum: over all the same
         error.code = ErrorCode::Conflict;
     }
-    return std::move(error).within(Text::tr("task %1 %2").arg(task.type, task.id));
+    return std::move(error).within(Text::tr("Proxmox task %1 %2").arg(task.type, task.id));
 }
 
 } // namespace castello

@@ -91,7 +91,8 @@ Async<QJsonObject> post(std::shared_ptr<const HttpTransport> http,
         Error error = response.error();
         if (error.code == ErrorCode::UnknownOutcome) {
             error.code = ErrorCode::Unreachable;
-            error.message = Text::tr("%1 did not answer the login; try again.").arg(server);
+            error.message
+                = Text::tr("%1 did not respond to the login request; try again.").arg(server);
         }
         co_return std::unexpected(error);
     }
@@ -141,14 +142,14 @@ Async<QJsonObject> answerChallenge(std::shared_ptr<const HttpTransport> http,
     const QString server = http->endpoint().host;
     if (!canBeTyped(factorsOf(challenge))) {
         co_return failure(ErrorCode::PermissionDenied,
-            Text::tr("The second factor of %1 works in a browser only; make an API token and "
-                     "use that.")
+            Text::tr("The second factor of %1 works only in a browser; create an API token and use "
+                     "it instead.")
                 .arg(user));
     }
     if (!ask) {
         co_return failure(ErrorCode::PermissionDenied,
-            Text::tr("%1 wants the second factor of %2, and nobody is there to ask; use an API "
-                     "token, or start it yourself.")
+            Text::tr("%1 requires a two-factor code for %2, but Castello cannot prompt for it in "
+                     "an unattended operation. Use an API token, or start the operation yourself.")
                 .arg(server, user));
     }
     CASTELLO_CO_TRY(code, ask(user, server, stop));
@@ -217,9 +218,8 @@ Result<ProxmoxCredentials> ProxmoxCredentials::parse(const Secret &text)
             Secret(whole.toByteArray())};
     }
     return failure(ErrorCode::InvalidInput,
-        Text::tr("The Proxmox credentials are not complete; enter a token as "
-                 "USER@REALM!ID=SECRET, for example castello@pve!app=…, or a person as "
-                 "USER@REALM:PASSWORD."));
+        Text::tr("The Proxmox credentials are incomplete; enter a token as USER@REALM!ID=SECRET, "
+                 "for example castello@pve!app=…, or a user and password as USER@REALM:PASSWORD."));
 }
 
 ProxmoxLogins::ProxmoxLogins()
@@ -282,7 +282,7 @@ Async<ProxmoxTicket> ProxmoxLogins::Book::logIn(std::shared_ptr<Book> book,
         now};
     if (ticket.cookie.isEmpty() || ticket.csrf.isEmpty()) {
         co_return failure(ErrorCode::Unexpected,
-            Text::tr("%1 does not answer as a Proxmox server does; check the address and the port.")
+            Text::tr("%1 does not respond like a Proxmox server; check the address and the port.")
                 .arg(http->endpoint().host));
     }
     co_return ticket;

@@ -46,11 +46,12 @@ int patienceWith(const Error &error)
 Error lostSight(const Upid &task, const Error &error)
 {
     if (!isOutOfReach(error)) {
-        return Error(error).within(Text::tr("task %1 %2").arg(task.type, task.id));
+        return Error(error).within(Text::tr("Proxmox task %1 %2").arg(task.type, task.id));
     }
     return {ErrorCode::UnknownOutcome,
-        Text::tr("The server has been out of reach for minutes, so that nobody knows how the "
-                 "task %1 %2 ended. Once it answers again, run this again: it looks first.")
+        Text::tr("The server has been unreachable for several minutes, so the result of task %1 %2 "
+                 "is unknown. When the server responds, run this again: Castello checks the "
+                 "current state first.")
             .arg(task.type, task.id),
         error.toString(),
         {}};
@@ -151,7 +152,8 @@ Async<TaskOutcome> awaitProxmoxTask(ProxmoxWire wire,
         CASTELLO_CO_CHECK(clock->sleepFor(kTaskPoll.after(attempt), stop));
     }
     co_return failure(ErrorCode::Timeout,
-        Text::tr("The task %1 %2 has not ended yet; it goes on. Look at it on the Proxmox server.")
+        Text::tr("Timed out waiting for task %1 %2, which is still running. Check it on the "
+                 "Proxmox server.")
             .arg(task.type, task.id),
         task.text);
 }

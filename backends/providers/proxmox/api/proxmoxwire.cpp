@@ -67,7 +67,8 @@ Secret cookieOf(const ProxmoxTicket &ticket)
 Error ticketRefused(const HttpResponse &response, const QString &server, const QString &user)
 {
     return {ErrorCode::PermissionDenied,
-        Text::tr("%1 does not take the login of %2 any more; start it again to log in anew.")
+        Text::tr(
+            "%1 no longer accepts the login session of %2; start the operation again to log in.")
             .arg(server, user),
         response.reason,
         {}};
@@ -102,7 +103,7 @@ Async<ProxmoxAnswer> ask(ProxmoxAccess access,
     const QJsonDocument document = QJsonDocument::fromJson(response.body);
     if (!document.isObject()) {
         co_return failure(isRead ? ErrorCode::Unexpected : ErrorCode::UnknownOutcome,
-            Text::tr("%1 does not answer as a Proxmox server does; check the address and the port.")
+            Text::tr("%1 does not respond like a Proxmox server; check the address and the port.")
                 .arg(http->endpoint().host));
     }
     co_return ProxmoxAnswer {

@@ -15,8 +15,8 @@ Result<Upid> Upid::parse(const QString &text)
     const auto match = form.match(text);
     if (!match.hasMatch()) {
         return failure(ErrorCode::Unexpected,
-            QCoreApplication::translate(
-                "castello::Proxmox", "The server named a task in a way that is not Proxmox's."),
+            QCoreApplication::translate("castello::Proxmox",
+                "The server returned a task ID that is not a valid Proxmox task ID (UPID)."),
             text);
     }
     return Upid {text, match.captured(1), match.captured(3), match.captured(4)};

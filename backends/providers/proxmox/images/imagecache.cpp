@@ -82,11 +82,12 @@ Async<void> removeCachedImage(ProxmoxPointer cluster, CachedImage image, std::st
     auto task = co_await proxmox->removeVolume(image.host, image.volumeId, stop);
     if (!task) {
         if (task.error().detail.contains(u"Datastore.Allocate")) {
-            task.error().message
-                = Text::tr(
-                    "Deleting takes Datastore.Allocate, which lets a token delete anything on %1, "
-                    "so Castello asks for it nowhere. As root on %2 run: pvesm free %3")
-                      .arg(image.storage, image.host.host, shellWord(image.volumeId));
+            task.error().message = Text::tr(
+                "Deleting an image requires Datastore.Allocate. That privilege lets a token delete "
+                "anything on %1, so Castello never requests it. As root on %2, run: pvesm free %3")
+                                       .arg(image.storage,
+                                           image.host.host,
+                                           shellWord(image.volumeId));
         }
         co_return std::unexpected(task.error());
     }
@@ -139,8 +140,8 @@ Result<QList<MissingImage>> takeImagesOfFile(
     std::ranges::copy_if(missing, std::back_inserter(taken), isIt);
     if (missing.removeIf(isIt) == 0) {
         return failure(ErrorCode::InvalidInput,
-            Text::tr("The groups have different images, so the file must have the name of its "
-                     "image. Save %1 as %2")
+            Text::tr("The groups use different Talos images, so the file name must identify the "
+                     "image to upload. Save %1 as %2")
                 .arg(missing.first().url.toString(), missing.first().fileName));
     }
     return taken;
@@ -153,7 +154,7 @@ Async<void> addCachedImage(
     if (!given.isFile() || given.size() == 0
         || given.suffix() != QFileInfo(image.fileName).suffix()) {
         co_return failure(ErrorCode::InvalidInput,
-            Text::tr("“%1” is not the file that %2 needs; fetch %3")
+            Text::tr("“%1” is not the image file that %2 needs; download %3")
                 .arg(file.path, image.host.toString(), image.url.toString()));
     }
     CASTELLO_CO_TRY(task,

@@ -27,7 +27,7 @@ Async<void> download(ProxmoxPointer cluster,
 {
     const QString part = u"%1.%2.part"_s.arg(path).arg(QCoreApplication::applicationPid());
     const HttpFile target {
-        part, reportPercent(context, Text::tr("this computer to download the image: %1 %"))};
+        part, reportPercent(context, Text::tr("downloading the image to this computer: %1 %"))};
     const auto fetched = co_await cluster->factory.fetchImage(
         schematicId(image.schematic), image.version, image.factoryFile(), target, stop);
     const bool isInPlace = fetched && (renameFile(part, path) || QFile::exists(path));
@@ -46,7 +46,8 @@ Async<QString> fetchToUs(
     const QString file = image.fileName();
     const QString path = cluster->images->path + u'/' + file;
     while (cluster->images->onTheirWay.contains(file)) {
-        context->report(Text::tr("this computer to download the image for another host"));
+        context->report(
+            Text::tr("waiting for this computer to download the same image for another host"));
         CASTELLO_CO_CHECK(cluster->clock->sleepFor(1s, stop));
     }
     if (QFile::exists(path)) {
@@ -54,7 +55,7 @@ Async<QString> fetchToUs(
     }
     if (!QDir().mkpath(cluster->images->path)) {
         co_return failure(ErrorCode::InvalidInput,
-            Text::tr("the folder %1 cannot be made").arg(cluster->images->path));
+            Text::tr("cannot create the folder %1").arg(cluster->images->path));
     }
     cluster->images->onTheirWay.insert(file);
     const auto downloaded = co_await download(cluster, image, path, context, stop);

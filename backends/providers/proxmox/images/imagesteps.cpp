@@ -25,7 +25,7 @@ Async<bool> awaitOthers(
     ProxmoxPointer cluster, StepOrder step, Upid task, StepNotes *context, std::stop_token stop)
 {
     const HostRef host {step.host->provider, task.host};
-    context->report(Text::tr("a task on %1 that brings an image").arg(host.toString()));
+    context->report(Text::tr("waiting for an image transfer task on %1").arg(host.toString()));
     const auto ended
         = co_await cluster->client->await(task, cluster->clock, step.deadline, {}, stop);
     if (!ended && ended.error().code == ErrorCode::Cancelled) {
@@ -70,15 +70,16 @@ Async<ImageState::Kind> settled(
         }
         if (cluster->clock->now() >= giveUp) {
             co_return failure(ErrorCode::Timeout,
-                Text::tr("the image is still being copied to %1; deploy again when it is there")
+                Text::tr("the image is still being copied to %1; deploy again when the copy has "
+                         "finished")
                     .arg(cluster->settings.imageStorage));
         }
         if (image.copy) {
             CASTELLO_CO_TRY(endedWell, awaitOthers(cluster, step, *image.copy, context, stop));
             hasJustCome = endedWell;
         } else {
-            context->report(
-                Text::tr("the image to be copied to %1").arg(cluster->settings.imageStorage));
+            context->report(Text::tr("waiting for the image to be copied to %1")
+                    .arg(cluster->settings.imageStorage));
             CASTELLO_CO_CHECK(cluster->clock->sleepFor(kStillFor + 1s, stop));
         }
     }
@@ -99,7 +100,8 @@ Async<void> awaitImage(ProxmoxPointer cluster,
     }
     const bool isLost = begun.error().code == ErrorCode::UnknownOutcome;
     for (int look = 0; isLost && look < kLooks; ++look) {
-        context->report(Text::tr("what became of the image; an answer was lost"));
+        context->report(Text::tr(
+            "checking whether the image has arrived, because a response from Proxmox was lost"));
         CASTELLO_CO_CHECK(cluster->clock->sleepFor(kBetweenLooks, stop));
         CASTELLO_CO_TRY(image, settled(cluster, step, file, context, stop));
         if (image == ImageState::Kind::Whole) {
@@ -116,7 +118,7 @@ Async<void> haveFetched(
     const ProxmoxImage image = proxmoxImage(cluster->castle, step.image, step.group);
     const QUrl url = cluster->factory.imageUrl(
         schematicId(image.schematic), image.version, image.factoryFile());
-    context->report(Text::tr("%1 to download the image").arg(step.host->toString()));
+    context->report(Text::tr("waiting for %1 to download the image").arg(step.host->toString()));
     const auto begun = co_await cluster->client->downloadImage(
         *step.host, cluster->settings.imageStorage, url, file, stop);
     CASTELLO_CO_CHECK(awaitImage(cluster, step, file, begun, context, stop));
@@ -131,7 +133,7 @@ Async<void> sendImage(
         fetchToUs(cluster, proxmoxImage(cluster->castle, step.image, step.group), context, stop));
     const QString target = step.host->toString();
     const HttpFile local {
-        path, reportPercent(context, Text::tr("the image to be sent to %1: %2 %").arg(target))};
+        path, reportPercent(context, Text::tr("uploading the image to %1: %2 %").arg(target))};
     const auto begun = co_await cluster->client->uploadImage(
         *step.host, cluster->settings.imageStorage, file, local, stop);
     CASTELLO_CO_CHECK(awaitImage(cluster, step, file, begun, context, stop));
@@ -150,8 +152,8 @@ Async<void> bringImage(ProxmoxPointer cluster,
     bool isFetched = transfer == ImageTransfer::Download;
     if (isFetched && isReplaced) {
         co_return failure(ErrorCode::Conflict,
-            Text::tr("half of the image lies on %1, left by a copy that was broken off; remove %2 "
-                     "there and deploy again")
+            Text::tr("an interrupted copy left an incomplete image on %1; delete %2 from that "
+                     "storage and deploy again")
                 .arg(cluster->settings.imageStorage, file));
     }
     const Sources &sources = cluster->castle.sources;
@@ -165,8 +167,9 @@ Async<void> bringImage(ProxmoxPointer cluster,
         if (fetched || transfer != ImageTransfer::Auto || !saysCannotFetch(fetched.error())) {
             co_return fetched;
         }
-        context->report(
-            Text::tr("another way: %1 cannot reach the Image Factory").arg(step.host->toString()));
+        context->report(Text::tr(
+            "uploading the image from this computer, because %1 cannot reach the Image Factory")
+                .arg(step.host->toString()));
     }
     CASTELLO_CO_CHECK(sendImage(cluster, step, file, context, stop));
     co_return {};
@@ -183,13 +186,13 @@ Async<QString> ensureImage(
     CASTELLO_CO_CHECK(awaitEarlierTask(cluster, step, kTaskFact, context, stop));
     CASTELLO_CO_TRY(before, settled(cluster, step, file, context, stop));
     if (before == ImageState::Kind::Whole) {
-        co_return Text::tr("lies on %1").arg(storage);
+        co_return Text::tr("the image is stored on %1").arg(storage);
     }
     const QString id = schematicId(wanted.schematic);
-    context->report(Text::tr("the Image Factory to know the schematic"));
+    context->report(Text::tr("registering the schematic with the Image Factory"));
     CASTELLO_CO_CHECK(
         cluster->factory.registerSchematic(canonicalText(wanted.schematic), id, stop));
-    context->report(Text::tr("the Image Factory to build the image"));
+    context->report(Text::tr("waiting for the Image Factory to build the image"));
     CASTELLO_CO_CHECK(cluster->factory.warmImage(id, wanted.version, wanted.factoryFile(), stop));
     const bool isTorn = before == ImageState::Kind::Torn;
     const auto brought = co_await bringImage(cluster, step, file, isTorn, context, stop);
@@ -207,10 +210,10 @@ Async<QString> ensureImage(
     if (!image) {
         co_return failure(ErrorCode::Unexpected,
             Text::tr(
-                "the download ended well and the image is not on %1; look at the task in Proxmox")
+                "the download succeeded, but the image is not on %1; check the task in Proxmox")
                 .arg(storage));
     }
-    co_return Text::tr("lies on %1").arg(storage);
+    co_return Text::tr("the image is stored on %1").arg(storage);
 }
 
 } // namespace castello::proxmox

@@ -51,7 +51,7 @@ const ProxmoxStorage *findUsable(Judge &judge, const QString &host, const QStrin
             judge.error(u"storage"_s,
                 u".storage"_s,
                 Text::tr("the host %1 has no storage %2").arg(host, name),
-                Text::tr("it has: %1").arg(names.join(u", "_s)));
+                Text::tr("available names: %1").arg(names.join(u", "_s)));
         }
         return nullptr;
     }
@@ -59,7 +59,7 @@ const ProxmoxStorage *findUsable(Judge &judge, const QString &host, const QStrin
         judge.error(u"storage"_s,
             u".storage"_s,
             Text::tr("the storage %1 is not active on %2").arg(name, host),
-            Text::tr("“pvesm status” on that host says why"));
+            Text::tr("run “pvesm status” on that host to see why the storage is not active"));
         return nullptr;
     }
     return &*it;
@@ -80,18 +80,19 @@ void requireRoom(Judge &judge, const QString &host, const ProxmoxStorage &storag
     if (storage.type == "lvm"_L1) {
         judge.error(u"space"_s,
             u".storage"_s,
-            Text::tr("the disks on %1 take %2, and %3 has %4 left")
+            Text::tr("the disks on %1 need %2, but the storage %3 has only %4 free")
                 .arg(where, inGibibytes(needed), storage.name, inGibibytes(left)),
-            Text::tr("this storage gives every disk its whole size at once; make room, or smaller "
-                     "disks"));
+            Text::tr("this storage allocates the full size of each disk at once; free some space, "
+                     "or use smaller disks"));
         return;
     }
     judge.add(Severity::Warning,
         u"space"_s,
         u".storage"_s,
-        Text::tr("the disks on %1 may grow to %2, and %3 has %4 left")
+        Text::tr("the disks on %1 can grow to %2, but the storage %3 has only %4 free")
             .arg(where, inGibibytes(needed), storage.name, inGibibytes(left)),
-        Text::tr("thin storage takes them until it is full; make room, or smaller disks"));
+        Text::tr("on thin-provisioned storage, the disks work until the storage is full; free some "
+                 "space, or use smaller disks"));
 }
 
 } // namespace
@@ -104,8 +105,9 @@ void requireContent(Judge &judge, const ProxmoxStorage &storage, const QString &
         allowed.removeDuplicates();
         judge.error(u"storage"_s,
             u".storage"_s,
-            Text::tr("the storage %1 does not take “%2”").arg(storage.name, content),
-            Text::tr("allow it with “pvesm set %1 --content %2”")
+            Text::tr("the storage %1 does not allow the content type “%2”")
+                .arg(storage.name, content),
+            Text::tr("allow the content type with “pvesm set %1 --content %2”")
                 .arg(shellWord(storage.name), allowed.join(u',')));
     }
 }
@@ -123,9 +125,10 @@ void judgeProcessors(Judge &judge)
             judge.error(u"cores"_s,
                 u".hosts."_s + host.name,
                 Text::tr(
-                    "the host %1 has %n core(s), fewer than %2 shall have", nullptr, host.cores)
+                    "the host %1 has %n core(s), fewer than requested for %2", nullptr, host.cores)
                     .arg(host.name, tooLarge.join(u", "_s)),
-                Text::tr("Proxmox does not start such a VM; give it fewer cores, or another host"));
+                Text::tr("Proxmox does not start a VM that has more cores than its host; give it "
+                         "fewer cores, or place it on another host"));
         }
     }
     for (const auto &[host, flags] : judge.view.processorFlags.asKeyValueRange()) {
@@ -157,9 +160,9 @@ void judgeMemory(Judge &judge)
         judge.add(fitsEmpty ? Severity::Warning : Severity::Error,
             u"memory"_s,
             u".hosts."_s + host.name,
-            Text::tr("the machines on %1 take %2 of memory; it has %3, of which %4 are free")
+            Text::tr("the machines on %1 need %2 of memory; the host has %3, of which %4 are free")
                 .arg(host.name, inGibibytes(needed), inGibibytes(host.memory), inGibibytes(free)),
-            Text::tr("stop other VMs there, give the machines less memory, or place some on "
+            Text::tr("stop other VMs on that host, give the machines less memory, or place some on "
                      "another host"));
     }
 }

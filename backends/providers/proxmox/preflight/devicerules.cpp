@@ -34,8 +34,8 @@ void judgeDevice(Judge &judge, const QString &host, const QString &device)
 {
     const DeviceMapping mapping = judge.view.mappings.value(host).value(device);
     const QString subject = u".hosts."_s + host;
-    const QString remedy = Text::tr("set it up in Proxmox under Datacenter, Resource Mappings, or "
-                                    "place the machine on another host");
+    const QString remedy = Text::tr("set up the device in Proxmox under Datacenter, Resource "
+                                    "Mappings, or place the machine on another host");
     if (mapping.devices == 0) {
         judge.error(u"device"_s,
             subject,
@@ -62,8 +62,8 @@ void judgeDevice(Judge &judge, const QString &host, const QString &device)
                 nullptr,
                 mapping.devices)
                 .arg(host, device, users.join(u", ")),
-            Text::tr("free a device first, add one to the mapping, or place the machine on another "
-                     "host"));
+            Text::tr("free a PCI or USB device first, add one to the resource mapping, or place "
+                     "the machine on another host"));
     }
 }
 

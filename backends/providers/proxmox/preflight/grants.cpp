@@ -115,12 +115,13 @@ QString grantNote(const QString &who, bool hasCommands)
         return {};
     }
     return hasCommands
-        ? Text::tr("%1 keeps the rights that it has. What it lacks itself, its token lacks, too; a "
-                   "token of a user made for Castello, like castello@pve!app, has all that it is "
-                   "given")
+        ? Text::tr("The privileges of the user %1 are not changed, and its token cannot have a "
+                   "privilege that the user lacks. A token of a user dedicated to Castello, such "
+                   "as castello@pve!app, has every privilege granted to it")
               .arg(user)
-        : Text::tr("rights of its own there would replace those that %1 has from above; use a "
-                   "token of a user made for Castello, like castello@pve!app")
+        : Text::tr("granting privileges on the required Proxmox permission path would replace "
+                   "those that %1 inherits from a parent path; use a token of a user dedicated to "
+                   "Castello, such as castello@pve!app")
               .arg(who);
 }
 

@@ -24,9 +24,10 @@ QString adviceOnVnet(const Judge &judge, const QString &name)
 {
     const QStringList commands = grantCommands(
         rightsOnBridges({name}, {{name, u"ZONE"_s}}), judge.view.token, judge.view.permissions);
-    const QString advice = Text::tr("if it is a VNet, SDN.Use on /sdn/zones/ZONE/%1 is missing; "
-                                    "Datacenter, SDN, VNets shows its ZONE")
-                               .arg(name);
+    const QString advice
+        = Text::tr("if the bridge is a VNet, the privilege SDN.Use on /sdn/zones/ZONE/%1 is "
+                   "missing; find its ZONE under Datacenter, SDN, VNets")
+              .arg(name);
     return (QStringList {advice} + commands).join(u"\n    ");
 }
 
@@ -53,9 +54,9 @@ void judgeClock(Judge &judge)
                   .arg(judge.key)
             : Text::tr("the clock of %1 is %n second(s) behind this computer's", nullptr, seconds)
                   .arg(judge.key),
-        Text::tr("certificates would not be valid yet, or not any more; have both follow the same "
-                 "time: “timedatectl set-ntp true”, here, and “chronyc tracking” there says how "
-                 "far off it is"));
+        Text::tr("with this clock difference, certificates would be rejected as not yet valid or "
+                 "expired. Synchronize both clocks: run “timedatectl set-ntp true” on this "
+                 "computer, and “chronyc tracking” on the host to see its offset"));
 }
 
 void judgePool(Judge &judge)
@@ -64,8 +65,8 @@ void judgePool(Judge &judge)
     if (!judge.view.hasPool && judge.may(u"/pool/"_s + pool, u"Pool.Audit"_s)) {
         judge.error(u"pool"_s,
             u".pool"_s,
-            Text::tr("%1 has no pool %2").arg(judge.key, pool),
-            Text::tr("make it with “pveum pool add %1”").arg(shellWord(pool)));
+            Text::tr("provider %1 has no pool %2").arg(judge.key, pool),
+            Text::tr("create the pool with “pveum pool add %1”").arg(shellWord(pool)));
     }
 }
 
@@ -81,19 +82,20 @@ void judgeHosts(Judge &judge)
         if (it == hosts.cend()) {
             judge.error(u"host"_s,
                 subject,
-                Text::tr("%1 has no host %2").arg(judge.key, host),
-                Text::tr("it has: %1").arg(names.join(u", "_s)));
+                Text::tr("provider %1 has no host %2").arg(judge.key, host),
+                Text::tr("available names: %1").arg(names.join(u", "_s)));
         } else if (!it->isOnline) {
             judge.error(u"host"_s,
                 subject,
                 Text::tr("the host %1 is not online").arg(host),
-                Text::tr("switch it on, or place its machines elsewhere"));
+                Text::tr("switch the host on, or place its machines elsewhere"));
         } else if (judge.view.troubles.contains(host)) {
             judge.error(u"host"_s,
                 subject,
-                Text::tr("the host %1 could not be asked: %2")
+                Text::tr("the host %1 could not be queried: %2")
                     .arg(host, judge.view.troubles.value(host).message),
-                Text::tr("“pvecm status” on a host says whether they reach each other"));
+                Text::tr(
+                    "run “pvecm status” on a host to see whether the hosts can reach each other"));
         }
     }
 }
@@ -109,10 +111,9 @@ void judgeBridges(Judge &judge)
                     u".bridges."_s + network,
                     Text::tr("the host %1 has no bridge %2").arg(host, bridge),
                     (bridges.isEmpty()
-                            ? Text::tr("make it on the host under System, Network")
-                            : Text::tr(
-                                  "make it on the host under System, Network, or use one that it "
-                                  "has: %1")
+                            ? Text::tr("create the bridge on the host under System, Network")
+                            : Text::tr("create the bridge on the host under System, Network, or "
+                                       "use an existing one: %1")
                                   .arg(bridges.join(u", "_s)))
                         + u'\n' + adviceOnVnet(judge, bridge));
             }

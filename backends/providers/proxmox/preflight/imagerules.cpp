@@ -22,16 +22,18 @@ void explainIso(Judge &judge, const QString &host, const ProxmoxStorage &images)
         u"image"_s,
         u".image"_s,
         judge.server.canImportImages()
-            ? Text::tr("on %1 Talos installs itself from its ISO: the storage %2 takes no disk "
-                       "images to import")
+            ? Text::tr("on %1, Talos is installed from the ISO, because the storage %2 does not "
+                       "allow importing disk images")
                   .arg(host, images.name)
-            : Text::tr("on %1 Talos installs itself from its ISO: Proxmox VE %2 imports no disk "
-                       "images")
+            : Text::tr("on %1, Talos is installed from the ISO, because Proxmox VE %2 cannot "
+                       "import disk images")
                   .arg(host, judge.view.release.version),
         judge.server.canImportImages()
-            ? Text::tr("importing is quicker; “pvesm set %1 --content %2” allows it")
+            ? Text::tr("importing a disk image is faster than installing from the ISO; allow it "
+                       "with “pvesm set %1 --content %2”")
                   .arg(shellWord(images.name), contentToAllow(judge.provider, judge.server, images))
-            : Text::tr("importing is quicker; 8.4 and later do it"));
+            : Text::tr("importing a disk image is faster than installing from the ISO, and needs "
+                       "Proxmox VE 8.4 or later"));
 }
 
 } // namespace
@@ -46,9 +48,9 @@ void judgeImages(Judge &judge, const QString &host, const ProxmoxStorage &images
     } else {
         judge.error(u"release"_s,
             u".image"_s,
-            Text::tr("Proxmox VE %1 imports no disk images").arg(judge.view.release.version),
-            Text::tr("update it to 8.4 or later, or write image: auto, so that Talos installs "
-                     "itself from its ISO"));
+            Text::tr("Proxmox VE %1 cannot import disk images").arg(judge.view.release.version),
+            Text::tr("upgrade Proxmox VE to 8.4 or later, or set image: auto to install Talos from "
+                     "the ISO"));
     }
 }
 

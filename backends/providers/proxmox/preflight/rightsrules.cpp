@@ -48,20 +48,20 @@ void requireRights(Judge &judge, const QList<RequiredRight> &rights)
     for (const RequiredRight &missing : missingRights(rights, judge.view.permissions)) {
         const auto whole = std::ranges::find(rights, missing.path, &RequiredRight::path);
         const QString remedy
-            = remedyFor(judge, {*whole}, Text::tr("as the administrator run on a host: %1"));
+            = remedyFor(judge, {*whole}, Text::tr("as an administrator, run on a host: %1"));
         if (isMadeUpForByUs(judge, missing)) {
             judge.add(Severity::Hint,
                 u"transfer"_s,
                 u".credentials"_s,
-                Text::tr("%1 has no right to let %2 fetch images: this computer fetches them and "
-                         "sends them there")
+                Text::tr("%1 lacks the privilege to download images on %2, so this computer "
+                         "downloads them and uploads them to that host")
                     .arg(judge.view.token, missing.path.section(u'/', -1)),
                 remedy);
             continue;
         }
         judge.error(u"rights"_s,
             u".credentials"_s,
-            Text::tr("%1 lacks %3 on %4 of %2")
+            Text::tr("%1 lacks %3 on the path %4 of provider %2")
                 .arg(judge.view.token, judge.key, missing.privileges.join(u", "_s), missing.path),
             remedy);
     }
@@ -73,11 +73,12 @@ void judgeRights(Judge &judge)
     if (judge.view.permissions.isEmpty()) {
         judge.error(u"rights"_s,
             u".credentials"_s,
-            Text::tr("%1 has no rights at all at %2").arg(judge.view.token, judge.key),
+            Text::tr("%1 has no privileges on provider %2").arg(judge.view.token, judge.key),
             remedyFor(judge,
                 required,
-                Text::tr("a token with privilege separation has only what is given to it and to "
-                         "its user; as the administrator run on a host: %1")));
+                Text::tr(
+                    "a token with privilege separation has only the privileges that are granted to "
+                    "both the token and its user; as an administrator, run on a host: %1")));
         return;
     }
     requireRights(judge, required);
@@ -97,11 +98,11 @@ void judgeTags(Judge &judge, const QUuid &castle)
     if (!refused.isEmpty() && !judge.may(u"/"_s, u"Sys.Modify"_s)) {
         judge.error(u"tags"_s,
             {},
-            Text::tr("%1 does not let the token set these tags: %2")
+            Text::tr("provider %1 does not let the token set these tags: %2")
                 .arg(judge.key, refused.join(u", ")),
             Text::tr(
                 "under Datacenter, Options, set User Tag Access to “free”, or to “list” with these "
-                "among its Predefined Tags; none of them may be among the Registered Tags"));
+                "tags among its Predefined Tags; none of them may be among the Registered Tags"));
     }
 }
 

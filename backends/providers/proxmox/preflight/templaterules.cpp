@@ -36,8 +36,11 @@ void explainMissing(Judge &judge, const QString &host, const QList<SeenTemplate>
     if (!here.isEmpty()) {
         const int vmid = here.first().vm.vmid;
         complain(judge,
-            Text::tr("VM %1 (%2) on %3 is no template").arg(vmid).arg(here.first().vm.name, host),
-            Text::tr("“qm template %1” on that host makes it one, for good; it must be off")
+            Text::tr("VM %1 (%2) on %3 is not a template")
+                .arg(vmid)
+                .arg(here.first().vm.name, host),
+            Text::tr("shut the VM down, then run “qm template %1” on that host to convert it; this "
+                     "cannot be undone")
                 .arg(vmid));
         return;
     }
@@ -45,23 +48,24 @@ void explainMissing(Judge &judge, const QString &host, const QList<SeenTemplate>
         judge.view.templates, [](const SeenTemplate &seen) { return seen.vm.isTemplate; });
     if (elsewhere != judge.view.templates.cend()) {
         complain(judge,
-            Text::tr("the template %1 is on %2, and %3 has none")
+            Text::tr("the template %1 is on the host %2, but not on %3")
                 .arg(wanted, elsewhere->vm.host.host, host),
-            Text::tr("a clone comes to be where its template is: make a template on %1, too, and "
-                     "write the name that both have; or place the machines on %2")
+            Text::tr("a clone is created on the host of its template. Create a template with the "
+                     "same name on %1 and refer to it by name, or place the machines on %2")
                 .arg(host, elsewhere->vm.host.host));
         return;
     }
-    QString remedy = Text::tr("make one from a Talos disk image (nocloud) with a cloud-init drive, "
-                              "correct the name, or take the line away, so that Castello fetches "
-                              "an image");
+    QString remedy = Text::tr(
+        "create a template from a Talos disk image (nocloud) with a cloud-init drive, correct the "
+        "template's name, or remove the template setting so that Castello downloads an image");
     const QString show = grantCommand(u"/vms/VMID"_s, judge.view.token, u"PVETemplateUser"_s);
     if (!show.isEmpty()) {
         remedy += u"; "_s
-            + Text::tr("to show a template to the token, as the administrator run: %1").arg(show);
+            + Text::tr("to let the token see a template, run as an administrator: %1").arg(show);
     }
-    complain(
-        judge, Text::tr("%1 has no template %2 that the token may see").arg(host, wanted), remedy);
+    complain(judge,
+        Text::tr("%1 has no template %2 that is visible to the token").arg(host, wanted),
+        remedy);
 }
 
 /// Rights on a VM are also those on its pool.
@@ -86,10 +90,11 @@ void judgeLinks(Judge &judge, const QString &host, const SeenTemplate &seen)
         if (seen.content->storages.contains(storage.name) && kNoLinks.contains(storage.type)) {
             judge.error(u"template"_s,
                 u".linkedClone"_s,
-                Text::tr("the storage %1 of the template %2 cannot hold linked clones (%3)")
+                Text::tr("the storage %1 of the template %2 does not support linked clones (%3)")
                     .arg(storage.name, seen.vm.name, storage.type),
-                Text::tr("take the line away, so that it is copied where it must be, or move the "
-                         "template's disk to a storage that has linked clones"));
+                Text::tr(
+                    "remove the linkedClone setting so that full clones are used where necessary, "
+                    "or move the template's disk to a storage that supports linked clones"));
         }
     }
 }
@@ -102,9 +107,10 @@ void judgeContent(Judge &judge, const QString &host, const SeenTemplate &seen)
         complain(judge,
             content.disks.isEmpty()
                 ? Text::tr("the template %1 on %2 has no disk").arg(called, host)
-                : Text::tr("the template %1 on %2 has the disks %3")
+                : Text::tr("the template %1 on %2 has the wrong disks: %3")
                       .arg(called, host, content.disks.keys().join(u", "_s)),
-            Text::tr("it must have one, scsi0, with Talos on it; data disks are made by Castello"));
+            Text::tr("the template must have exactly one disk, scsi0, with Talos on it; Castello "
+                     "creates the data disks"));
     }
     const Mebibytes size = content.disks.value(kSystemDisk);
     QStringList tooSmall;
@@ -115,26 +121,28 @@ void judgeContent(Judge &judge, const QString &host, const SeenTemplate &seen)
     }
     if (!tooSmall.isEmpty()) {
         complain(judge,
-            Text::tr("the disk of the template %1 has %2, more than %3 shall have")
+            Text::tr(
+                "the disk of the template %1 is %2, larger than the system disk requested for %3")
                 .arg(called, size.toString(), tooSmall.join(u", "_s)),
-            Text::tr("disks do not shrink: ask for %1 or more as systemDisk").arg(size.toString()));
+            Text::tr("disks cannot shrink; set systemDisk to %1 or more").arg(size.toString()));
     }
     if (content.hasOwnCloudInit) {
         complain(judge,
-            Text::tr("the template %1 has cloud-init files of its own (cicustom)").arg(called),
-            Text::tr("its clones would not get their addresses; “qm set %1 --delete cicustom” "
-                     "takes them away")
+            Text::tr("the template %1 has custom cloud-init files (cicustom)").arg(called),
+            Text::tr("the template's clones would not get their IP addresses; remove the setting "
+                     "with “qm set %1 --delete cicustom”")
                 .arg(seen.vm.vmid));
     }
     if (content.bridges.size() > 1) {
         judge.add(Severity::Warning,
             u"template"_s,
             u".template"_s,
-            Text::tr("the template %1 has %n network card(s); only the first one gets an address",
+            Text::tr(
+                "the template %1 has %n network interface(s); only the first one gets an address",
                 nullptr,
                 int(content.bridges.size()))
                 .arg(called),
-            Text::tr("remove the others from the template"));
+            Text::tr("remove the other network interfaces from the template"));
     }
     judgeLinks(judge, host, seen);
 }
@@ -160,7 +168,8 @@ void judgeTemplates(Judge &judge)
             complain(judge,
                 Text::tr("%n template(s) on %1 are called %2", nullptr, int(templates.size()))
                     .arg(host, judge.provider.templateVm),
-                Text::tr("write the VMID of the right one: %1").arg(vmids.join(u", "_s)));
+                Text::tr("set “template” to the VMID of the template to use: %1")
+                    .arg(vmids.join(u", "_s)));
         } else {
             judgeTemplateRights(judge, templates.first());
             if (templates.first().content) {

@@ -27,10 +27,9 @@ QString descriptionOf(const StepOrder &step, const std::optional<QUuid> &clone =
     OwnershipClaim claim = step.claim;
     claim.clone = clone;
     claim.devices = devicesOf(*step.wanted);
-    return withOwnershipClaim(
-        Text::tr("%1 of the castle %2, made by Castello. The next line says whose "
-                 "it is: leave it as it is.")
-            .arg(claim.machineName, claim.castleName),
+    return withOwnershipClaim(Text::tr("%1 of the castle %2, created by Castello. The next line "
+                                       "records which castle owns this VM: do not edit it.")
+                                  .arg(claim.machineName, claim.castleName),
         claim);
 }
 
@@ -118,7 +117,8 @@ Async<void> awaitBirth(ProxmoxPointer cluster,
     }
     if (begun.error().code == ErrorCode::UnknownOutcome) {
         context->report(
-            Text::tr("VM %1 to appear; the answer to the create call was lost").arg(step.vm));
+            Text::tr("waiting for VM %1 to appear; the response to the create request was lost")
+                .arg(step.vm));
         CASTELLO_CO_TRY(isThere, appears(cluster, step, stop));
         if (isThere) {
             co_return {};
@@ -140,7 +140,8 @@ Async<void> sendCreate(ProxmoxPointer cluster,
     CASTELLO_CO_TRY(image, proxmox->findImage(*step.host, storage, file, stop));
     if (!image) {
         co_return failure(ErrorCode::NotFound,
-            Text::tr("the image %1 is not on %2 any more; deploy again").arg(file, storage));
+            Text::tr("the image %1 is not on the storage %2 any more; deploy again")
+                .arg(file, storage));
     }
     const QString place = VmPlaceFact {*step.host, vmidOf(step)}.toString();
     if (const auto recorded = context->record(kCreateFact, place); !recorded) {
@@ -166,14 +167,14 @@ Async<void> requireTemplate(ProxmoxPointer cluster, StepOrder step, std::stop_to
 {
     if (step.original.isEmpty()) {
         co_return failure(ErrorCode::NotFound,
-            Text::tr("there is not exactly one template %1 on %2; plan again")
+            Text::tr("the template %1 is missing on %2, or its name is not unique; plan again")
                 .arg(cluster->settings.templateVm, step.host->toString()));
     }
     CASTELLO_CO_TRY(
         vm, cluster->client->readVm(*step.host, step.original.toInt(), std::move(stop)));
     if (!vm || !vm->isTemplate) {
         co_return failure(ErrorCode::Conflict,
-            Text::tr("VM %1 on %2 is no template any more; plan again")
+            Text::tr("VM %1 on %2 is no longer a template; plan again")
                 .arg(step.original)
                 .arg(step.host->toString()));
     }
@@ -232,8 +233,8 @@ Async<void> finishClone(ProxmoxPointer cluster,
 {
     if (vm.disks.keys() != QStringList {u"scsi0"_s}) {
         co_return failure(ErrorCode::InvalidInput,
-            Text::tr(
-                "the template of %1 has the disks %2; it must have one, scsi0, with Talos on it")
+            Text::tr("the template on %1 has the disks %2; it must have exactly one disk, scsi0, "
+                     "with Talos on it")
                 .arg(step.host->toString(), vm.disks.keys().join(u", "_s)));
     }
     VmSpec spec = specOf(*cluster, machine, vmidOf(step), {});
@@ -276,7 +277,8 @@ Async<std::optional<ObservedVm>> readUnlocked(
             }
             vm = own;
         }
-        context->report(Text::tr("VM %1 to be unlocked (%2)").arg(step.vm).arg(vm->lock));
+        context->report(
+            Text::tr("waiting for VM %1 to be unlocked (%2)").arg(step.vm).arg(vm->lock));
         CASTELLO_CO_CHECK(cluster->clock->sleepFor(std::chrono::seconds {2}, stop));
     }
 }
@@ -293,8 +295,8 @@ Error explainHolder(const StepOrder &step, StepNotes *context, const Error &erro
         return recorded.error();
     }
     return {ErrorCode::Occupied,
-        Text::tr("the VMID %1 has a VM that the token may not see; deploy again, and %2 gets "
-                 "another one")
+        Text::tr("the VMID %1 is used by a VM that the token cannot see; deploy again to give %2 "
+                 "another VMID")
             .arg(step.vm)
             .arg(step.subject),
         {},
@@ -313,7 +315,7 @@ Async<QString> createVm(
     }
     const auto proxmox = cluster->client;
     CASTELLO_CO_CHECK(awaitEarlierTask(cluster, step, kTaskFact, context, stop));
-    context->report(Text::tr("Proxmox to say whether VMID %1 is free").arg(step.vm));
+    context->report(Text::tr("checking whether VMID %1 is free").arg(step.vm));
     CASTELLO_CO_TRY(isFree, proxmox->isVmidFree(vmidOf(step), stop));
     const bool isCloned = !cluster->settings.templateVm.isEmpty();
     if (isFree && isCloned) {
@@ -330,7 +332,7 @@ Async<QString> createVm(
     if (!vm) {
         co_return failure(ErrorCode::Unexpected,
             Text::tr(
-                "VM %1 was created and is not there; look at its task in Proxmox and deploy again")
+                "VM %1 was created but cannot be found; check its task in Proxmox and deploy again")
                 .arg(step.vm));
     }
     if (vm->isOwnClone) {
@@ -342,7 +344,7 @@ Async<QString> createVm(
     if (step.whose(finished, {}) != Whose::Ours) {
         co_return notOurs(step);
     }
-    co_return Text::tr("is VM %1 on %2").arg(step.vm).arg(step.host->toString());
+    co_return Text::tr("the machine is VM %1 on %2").arg(step.vm).arg(step.host->toString());
 }
 
 } // namespace castello::proxmox

@@ -30,7 +30,7 @@ Async<bool> arrives(
         } else if (place && place->host == step.wanted->host) {
             co_return true;
         }
-        context->report(Text::tr("VM %1 to arrive on another host").arg(step.vm));
+        context->report(Text::tr("waiting for VM %1 to migrate to another host").arg(step.vm));
         CASTELLO_CO_CHECK(cluster->clock->sleepFor(kMigrationPoll, stop));
     }
     co_return false;
@@ -84,15 +84,15 @@ Async<QString> migrateVm(
         const auto migrated = co_await requestMigration(cluster, step, vm, context, stop);
         if (!migrated) {
             if (!vm.isRunning) {
-                context->warn(Text::tr(
-                    "%1 is still off. A deploy without the migration starts it where it is")
+                context->warn(Text::tr("%1 is still off because its migration failed. A deploy "
+                                       "that does not migrate it starts it on its current host")
                         .arg(step.subject));
             }
             co_return std::unexpected(migrated.error());
         }
     }
     cluster->foundOn.insert(vmidOf(step), target);
-    co_return Text::tr("is VM %1 on %2").arg(step.vm, target.toString());
+    co_return Text::tr("the machine is VM %1 on %2").arg(step.vm, target.toString());
 }
 
 } // namespace castello::proxmox

@@ -92,13 +92,14 @@ std::unexpected<Error> leftByHa(const StepOrder &step, const VmPower &power)
 {
     return failure(ErrorCode::Conflict,
         power.hasHaGivenUp()
-            ? Text::tr("Proxmox's HA manager has given VM %1 up after an error and switches it "
-                       "neither on nor off. Have an administrator see why (Datacenter, HA) and run "
-                       "“ha-manager set vm:%1 --state disabled” on a Proxmox host; then run this "
-                       "again")
+            ? Text::tr(
+                  "Proxmox's HA manager has put VM %1 in the error state and will not start or "
+                  "stop it. Ask an administrator to find the cause (Datacenter, HA) and to run "
+                  "“ha-manager set vm:%1 --state disabled” on a Proxmox host; then run this again")
                   .arg(step.vm)
-            : Text::tr("Proxmox's HA manager leaves VM %1 as it is, whatever it is asked for. See "
-                       "under Datacenter, HA that it is active and armed, then run this again")
+            : Text::tr(
+                  "Proxmox's HA manager does not act on requests for VM %1. Check under "
+                  "Datacenter, HA that the HA manager is active and armed, then run this again")
                   .arg(step.vm),
         power.haState);
 }
@@ -136,8 +137,8 @@ Async<void> awaitEarlierTask(
     if (!fact) {
         co_return {};
     }
-    context->report(
-        QCoreApplication::translate("castello::VmSteps", "the task of an interrupted run to end"));
+    context->report(QCoreApplication::translate(
+        "castello::VmSteps", "waiting for the task of an interrupted run to finish"));
     const auto outcome
         = co_await cluster->client->await(fact->task, cluster->clock, step.deadline, {}, stop);
     if (!outcome && outcome.error().code == ErrorCode::Cancelled) {

@@ -22,9 +22,8 @@ constexpr std::chrono::seconds kBetweenLooks {5};
 std::unexpected<Error> notOurs(const Step &step)
 {
     return failure(ErrorCode::Conflict,
-        Text::tr(
-            "VM %1 is not %2 any more, or not surely ours: nothing was done to it. Look at it in "
-            "Proxmox and plan again")
+        Text::tr("VM %1 is no longer the machine %2, or Castello cannot confirm that it belongs to "
+                 "this castle, so the VM was not changed. Check it in Proxmox and plan again")
             .arg(step.vm, step.subject));
 }
 
@@ -57,7 +56,8 @@ Async<ObservedVm> readExistingVm(ProxmoxPointer cluster, StepOrder step, std::st
     CASTELLO_CO_TRY(vm, readOwnVm(cluster, step, stop));
     if (!vm) {
         co_return failure(ErrorCode::NotFound,
-            Text::tr("VM %1 of %2 is gone; plan again").arg(step.vm, step.subject));
+            Text::tr("VM %1 of machine %2 no longer exists; plan again")
+                .arg(step.vm, step.subject));
     }
     co_return *vm;
 }
@@ -128,7 +128,9 @@ Async<TaskOutcome> followOrLook(ProxmoxPointer cluster,
         co_return std::unexpected(begun.error());
     }
     for (auto waited = kBetweenLooks; waited <= patience; waited += kBetweenLooks) {
-        context->report(Text::tr("what became of VM %1; an answer was lost").arg(step.vm));
+        context->report(
+            Text::tr("checking the state of VM %1, because a response from Proxmox was lost")
+                .arg(step.vm));
         CASTELLO_CO_CHECK(cluster->clock->sleepFor(kBetweenLooks, stop));
         const auto vm = co_await readOwnVm(cluster, step, stop);
         if (vm && isDone(*vm, step.wantedMachine())) {

@@ -85,7 +85,7 @@ Async<QString> configureVm(
     CASTELLO_CO_CHECK(awaitEarlierTask(cluster, step, kTaskFact, context, stop));
     CASTELLO_CO_TRY(vm, readExistingVm(cluster, step, stop));
     if (machine == nullptr || isAsAsked(vm, machine)) {
-        co_return Text::tr("is up to date");
+        co_return Text::tr("the machine is up to date");
     }
     VmSpec spec = specOf(*cluster, *machine, vmidOf(step), {});
     spec.host = *step.host; // it stays where it is
@@ -93,7 +93,7 @@ Async<QString> configureVm(
     const auto begun
         = co_await cluster->client->changeVm(spec, furtherDisks(*machine, vm), vm, stop);
     CASTELLO_CO_CHECK(followOrLook(cluster, step, begun, isAsAsked, context, stop));
-    co_return Text::tr("has %n core(s) and %1", nullptr, machine->cores)
+    co_return Text::tr("the VM has %n core(s) and %1 of memory", nullptr, machine->cores)
         .arg(machine->memory.toString());
 }
 
@@ -119,8 +119,8 @@ Async<QString> resizeDisk(
         CASTELLO_CO_CHECK(followOrLook(cluster, step, begun, hasGrown, context, stop));
         sizes.append(disk.asked.toString());
     }
-    co_return sizes.isEmpty() ? Text::tr("is large enough")
-                              : Text::tr("has %1").arg(sizes.join(", "_L1));
+    co_return sizes.isEmpty() ? Text::tr("the disks are already large enough")
+                              : Text::tr("disks enlarged to %1").arg(sizes.join(", "_L1));
 }
 
 Async<QString> startVm(
@@ -131,31 +131,31 @@ Async<QString> startVm(
     if (vm.isRunning) {
         CASTELLO_CO_TRY(power, cluster->client->power(*step.host, vmidOf(step), stop));
         if (power.staysOn()) {
-            co_return Text::tr("runs already");
+            co_return Text::tr("the VM is already running");
         }
     }
     CASTELLO_CO_CHECK(switchVm(cluster, step, Switch::Start, context, stop));
-    co_return Text::tr("runs");
+    co_return Text::tr("the VM is running");
 }
 
 Async<QString> ejectIso(ProxmoxPointer cluster, StepOrder step, StepNotes *, std::stop_token stop)
 {
     CASTELLO_CO_TRY(vm, readExistingVm(cluster, step, stop));
     if (vm.iso.isEmpty()) {
-        co_return Text::tr("has no ISO in its drive");
+        co_return Text::tr("the VM has no ISO in its drive");
     }
     const auto ejected
         = co_await cluster->client->ejectIso(*step.host, vmidOf(step), vm.digest, stop);
     if (!ejected && ejected.error().code == ErrorCode::UnknownOutcome) {
         CASTELLO_CO_TRY(now, readExistingVm(cluster, step, stop));
         if (now.iso.isEmpty()) {
-            co_return Text::tr("starts from its disk alone");
+            co_return Text::tr("the VM now boots only from its disk");
         }
     }
     if (!ejected) {
         co_return std::unexpected(ejected.error());
     }
-    co_return Text::tr("starts from its disk alone");
+    co_return Text::tr("the VM now boots only from its disk");
 }
 
 Async<QString> shutDownVm(
@@ -166,10 +166,10 @@ Async<QString> shutDownVm(
     CASTELLO_CO_TRY(isOff, staysOff(cluster, step, vm, stop));
     if (!isOff) {
         CASTELLO_CO_CHECK(step.beforeShutdown());
-        context->report(Text::tr("the machine to shut down"));
+        context->report(Text::tr("waiting for the machine to shut down"));
         CASTELLO_CO_CHECK(switchVm(cluster, step, Switch::ShutDown, context, stop));
     }
-    co_return Text::tr("is off");
+    co_return Text::tr("the VM is off");
 }
 
 Async<QString> stopVm(
@@ -178,13 +178,13 @@ Async<QString> stopVm(
     CASTELLO_CO_CHECK(awaitEarlierTask(cluster, step, kTaskFact, context, stop));
     CASTELLO_CO_TRY(vm, readProvenVm(cluster, step, stop));
     if (!vm) {
-        co_return Text::tr("is off");
+        co_return Text::tr("the VM is off");
     }
     CASTELLO_CO_TRY(isOff, staysOff(cluster, step, *vm, stop));
     if (!isOff) {
         CASTELLO_CO_CHECK(switchVm(cluster, step, Switch::Stop, context, stop));
     }
-    co_return Text::tr("is off");
+    co_return Text::tr("the VM is off");
 }
 
 Async<QString> destroyVm(
@@ -194,11 +194,11 @@ Async<QString> destroyVm(
     CASTELLO_CO_CHECK(awaitEarlierTask(cluster, step, kTaskFact, context, stop));
     CASTELLO_CO_TRY(isFree, proxmox->isVmidFree(vmidOf(step), stop));
     if (isFree) {
-        co_return Text::tr("is destroyed");
+        co_return Text::tr("the VM is destroyed");
     }
     CASTELLO_CO_TRY(vm, readProvenVm(cluster, step, stop));
     if (!vm) {
-        co_return Text::tr("is destroyed");
+        co_return Text::tr("the VM is destroyed");
     }
     const DestroyFact fact {{*step.host, vmidOf(step)}, vm->storages};
     if (const auto recorded = context->record(kDestroyFact, fact.toString()); !recorded) {
@@ -206,9 +206,10 @@ Async<QString> destroyVm(
     }
     CASTELLO_CO_CHECK(destroyInSpiteOfHa(cluster, step, context, stop));
     CASTELLO_CO_TRY(left, findLeftVolumes(cluster, fact, stop));
-    co_return left.isEmpty() ? Text::tr("is destroyed")
-                             : Text::tr("is gone; disks with its VMID are still there: %1. %2")
-                                   .arg(left.join(u", "_s), adviceOnLeftVolumes());
+    co_return left.isEmpty()
+        ? Text::tr("the VM is destroyed")
+        : Text::tr("the VM is destroyed, but disks with its VMID remain: %1. %2")
+              .arg(left.join(u", "_s), adviceOnLeftVolumes());
 }
 
 } // namespace castello::proxmox

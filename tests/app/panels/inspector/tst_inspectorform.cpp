@@ -103,7 +103,7 @@ void TestInspectorForm::hasFields_data()
         {groupPath(u"worker"_s), groupPath(u"controlplane"_s)},
         u"2 items"_s,
         {u"cores"_s, u"memory"_s});
-    row("what is not there", {groupPath(u"gone"_s)}, u"tazlab"_s, {u"talos"_s});
+    row("what is missing from the cluster", {groupPath(u"gone"_s)}, u"tazlab"_s, {u"talos"_s});
 }
 
 void TestInspectorForm::hasFields()

@@ -74,15 +74,15 @@ private Q_SLOTS:
     void healthPutsTheWorstFirstAndExplainsIt()
     {
         const HealthPanel panel(m_workspace.get());
-        CASTELLO_SAYS(panel.findChild<QLabel *>(u"emptyTitle"_s)->text(),
-            u"Nothing of this castle is deployed");
+        CASTELLO_SAYS(
+            panel.findChild<QLabel *>(u"emptyTitle"_s)->text(), u"This castle is not deployed");
         playNews(m_workspace.get(), m_first);
         QCOMPARE(columnOf(panel, 0).first(), u"worker-1"_s);
         playNews(m_workspace.get(), failureOf(m_first, u"deployment/blog/blog"_s));
         QCOMPARE(columnOf(panel, 0).first(), u"blog/blog"_s);
         QCOMPARE(columnOf(panel, HealthModel::AgeColumn).first(), u"2 h 0 min"_s);
         for (const char *words :
-            {"cause: It broke.", "It does not answer.", "Remedy: Mend it.", "<b>bold</b>"}) {
+            {"cause: It broke.", "It does not respond.", "Remedy: Mend it.", "<b>bold</b>"}) {
             CASTELLO_SAYS(panel.findChild<RowDetails *>()->toPlainText(), QLatin1StringView(words));
         }
         panel.findChild<QLineEdit *>()->setText(u"FAILED"_s);
@@ -136,7 +136,8 @@ private Q_SLOTS:
         QTRY_VERIFY(m_workspace->monitor.summary().contains(u"has errors"));
         const QSignalSpy looks(&m_workspace->monitor.poller(), &WorldPoller::looked);
         m_workspace->session.replaceText(sampleCastleText().replace("name: tazlab", "name: other"));
-        QTRY_VERIFY(!looks.isEmpty() && m_workspace->monitor.summary().contains(u"is deployed"));
+        QTRY_VERIFY(
+            !looks.isEmpty() && m_workspace->monitor.summary().contains(u"is not deployed"));
     }
 
     void theModelsFollowAnyChanges()
@@ -217,9 +218,9 @@ private Q_SLOTS:
         QCOMPARE(choice->count(), 31);
         m_workspace->selection.select(u"groups.worker.machines.worker-2"_s);
         QCOMPARE(choice->count(), 10);
-        QCOMPARE(choice->currentText(), u"worker-2 (kernel)"_s);
+        QCOMPARE(choice->currentText(), u"worker-2 (kernel log)"_s);
         const auto *state = panel.findChild<QLabel *>(u"logState"_s);
-        QTRY_VERIFY(state->text().contains(u"the lab does not run"));
+        QTRY_VERIFY(state->text().contains(u"the simulated lab is not running"));
         m_workspace->selection.select(u"networks.lan"_s);
         CASTELLO_SAYS(state->text(), u"has no log");
     }

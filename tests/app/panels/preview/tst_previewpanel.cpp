@@ -238,10 +238,10 @@ void TestPreviewPanel::forgetsWhatItStillAsksFor()
     auto *note = find<QLabel>(u"previewNote"_s);
     QTest::mouseClick(reveal, Qt::LeftButton);
     QTest::mouseClick(find<QPushButton>(u"useSecrets"_s), Qt::LeftButton);
-    QVERIFY(!reveal->isEnabled() && note->text().contains("Opening"_L1));
+    QVERIFY(!reveal->isEnabled() && note->text().contains("Decrypting"_L1));
     m_panel->hideSecrets();
     QVERIFY(reveal->isEnabled());
-    QVERIFY2(!note->text().contains("Opening"_L1), qPrintable(note->text()));
+    QVERIFY2(!note->text().contains("Decrypting"_L1), qPrintable(note->text()));
     QCOMPARE(text(), redacted);
 }
 

@@ -107,8 +107,8 @@ void TestRunPanel::saysWhatAStepComesAfter()
     model.begin(plan, 1);
     const QModelIndex waiting = model.indexOf(start).siblingAtColumn(RunModel::ConditionColumn);
     const auto tip = [&] { return model.indexOf(start).data(Qt::ToolTipRole).toString(); };
-    QCOMPARE(
-        waiting.data().toString(), u"after: Create VM worker-1, Create VM worker-2 and 1 more"_s);
+    QCOMPARE(waiting.data().toString(),
+        u"starts after: Create VM worker-1, Create VM worker-2 and 1 more"_s);
     QVERIFY(tip().contains(u"Create VM worker-3"_s));
 
     QSignalSpy changed(&model, &QAbstractItemModel::dataChanged);
@@ -116,14 +116,14 @@ void TestRunPanel::saysWhatAStepComesAfter()
     QVERIFY(std::ranges::any_of(changed, [&](const QList<QVariant> &change) {
         return change.first().toModelIndex() == model.indexOf(start);
     }));
-    QCOMPARE(waiting.data().toString(), u"after: Create VM worker-2, Create VM worker-3"_s);
+    QCOMPARE(waiting.data().toString(), u"starts after: Create VM worker-2, Create VM worker-3"_s);
     QVERIFY(tip().endsWith(u"Create VM worker-1"_s)); // what is done comes last
     model.handle(other, {StepState::Succeeded, {}, 1s});
     model.handle(u"create-vm/worker-3"_s, {StepState::Succeeded, {}, 1s});
     QCOMPARE(waiting.data().toString(), u"waiting"_s); // for its turn
     model.handle(start, {StepState::Running, u"the VM to run"_s, 1s});
     QCOMPARE(waiting.data().toString(), u"the VM to run"_s);
-    QVERIFY(tip().contains(u"After:"_s)); // the graph stays readable
+    QVERIFY(tip().contains(u"Runs after:"_s)); // the graph stays readable
     model.end();
 }
 

@@ -199,7 +199,7 @@ void TestProviderDialog::importsHostsInOneStep()
     look();
     QString shown = see<QLabel>(u"providerFingerprint"_s)->text();
     QCOMPARE(shown.replace(u'\n', u':'), m_lab.fingerprint);
-    QVERIFY(said(u"providerCertificate"_s).contains("Is this your server?"_L1));
+    QVERIFY(said(u"providerCertificate"_s).contains("Is this your Proxmox server?"_L1));
     QVERIFY(!see(u"providerConnect"_s)->isEnabled());
     click(u"providerTrust"_s);
     signIn(m_lab.token.reveal().toByteArray());
@@ -207,7 +207,7 @@ void TestProviderDialog::importsHostsInOneStep()
     QCOMPARE(see<QComboBox>(u"providerPool"_s)->currentText(), u"mine"_s);
     QCOMPARE(see<QComboBox>(u"providerDisks"_s)->currentText(), u"tank"_s);
     QCOMPARE(see<QComboBox>(u"providerImages"_s)->currentText(), u"files"_s);
-    QTRY_VERIFY2(said(u"providerVerdict"_s).contains("the token has the rights"_L1),
+    QTRY_VERIFY2(said(u"providerVerdict"_s).contains("the token has the required privileges"_L1),
         qPrintable(said(u"providerVerdict"_s)));
     QVERIFY(see<QCheckBox>(u"providerAuthority"_s)->isChecked());
     const QByteArray before = session().text();
@@ -426,7 +426,7 @@ void TestProviderDialog::nobodyThere()
     QVERIFY(said(u"providerError"_s).contains("could not be reached"_L1));
     type(u"providerAddress"_s, u"not an address"_s);
     click(u"providerLook"_s);
-    QTRY_VERIFY(said(u"providerError"_s).contains("not an address"_L1));
+    QTRY_VERIFY(said(u"providerError"_s).contains("not a valid address"_L1));
 }
 
 void TestProviderDialog::canBeStopped()

@@ -155,7 +155,7 @@ void TestEtcdRescue::saysWhatToDo_data()
     QTest::addColumn<QString>("trouble");
     QTest::addColumn<ErrorCode>("code");
     QTest::addColumn<QString>("words");
-    QTest::newRow("a full disk") << u"disk"_s << ErrorCode::Unexpected << u"make room"_s;
+    QTest::newRow("a full disk") << u"disk"_s << ErrorCode::Unexpected << u"free up space"_s;
     QTest::newRow("a folder that cannot be made")
         << u"folder"_s << ErrorCode::PermissionDenied << u"mounted read-only"_s;
     QTest::newRow("nobody who may read it")

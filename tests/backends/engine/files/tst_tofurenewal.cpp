@@ -106,10 +106,12 @@ private Q_SLOTS:
         QVERIFY(stage.runs());
         const QByteArray edited = readIfThere(stage.variables()).value().replace("8GiB", "16GiB");
         QVERIFY(writeFile(stage.variables(), edited));
-        QCOMPARE(stage.next()
-                     .noteTexts()
-                     .filter(u"groups.worker.memory is 16GiB there and 8GiB in the castle"_s)
-                     .size(),
+        QCOMPARE(
+            stage.next()
+                .noteTexts()
+                .filter(
+                    u"groups.worker.memory is 16GiB in the OpenTofu file and 8GiB in the castle"_s)
+                .size(),
             1);
         stage.castle.groups.last().count = 3;
         QVERIFY(stage.runs());
@@ -127,12 +129,12 @@ private Q_SLOTS:
 
         stage.castle.cluster.sysctls.insert(u"vm.swappiness"_s, u"1"_s);
         QCOMPARE(stage.next().summary().change, 3);
-        QCOMPARE(stage.next().noteTexts().filter(u"OpenTofu made worker-2;"_s).size(), 1);
+        QCOMPARE(stage.next().noteTexts().filter(u"OpenTofu created worker-2;"_s).size(), 1);
 
         stage.castle.groups.last().count = 1;
         QCOMPARE(stage.next()
                      .noteTexts()
-                     .filter(u"OpenTofu made worker-2, which the castle does not have"_s)
+                     .filter(u"OpenTofu created and that are not in the castle: worker-2."_s)
                      .size(),
             1);
     }

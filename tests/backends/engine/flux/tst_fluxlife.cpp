@@ -275,7 +275,9 @@ void TestFluxLife::certificatesOutliveTheCluster()
                 QJsonObject {{u"kubectl.kubernetes.io/last-applied-configuration"_s, key}}}}}});
     const auto destroyed = stage.run(Plan::Purpose::Destroy);
     QVERIFY(destroyed && *destroyed && (*destroyed)->isComplete());
-    QVERIFY(!(*destroyed)->words.filter(u"keep-certificates/tazlab: 1 kept"_s).isEmpty());
+    QVERIFY(!(*destroyed)
+            ->words.filter(u"keep-certificates/tazlab: 1 certificate(s) saved"_s)
+            .isEmpty());
     const QByteArray file = stage.files().value(u"infrastructure/"_s + QString(kCertificatesFile));
     QVERIFY(file.contains("blog-tls") && !file.contains(key.toLatin1()));
 
@@ -284,7 +286,7 @@ void TestFluxLife::certificatesOutliveTheCluster()
     QVERIFY(reborn && *reborn);
     QVERIFY2((*reborn)->isComplete(), qPrintable((*reborn)->words.join(u'\n')));
     QCOMPARE(keyOnCluster(), key);
-    QVERIFY(!(*reborn)->words.filter(u"has 1 certificate"_s).isEmpty());
+    QVERIFY(!(*reborn)->words.filter(u"; 1 certificate(s) restored"_s).isEmpty());
 }
 
 void TestFluxLife::namesARefusedCertificate()
@@ -364,7 +366,7 @@ void TestFluxLife::namesTroubleInTime_data()
         << Mishap {[](CastleStage &stage) { stage.universe.git.refusesKeys = true; },
                source,
                u"Ready"_s,
-               u"this deploy key to be registered"_s};
+               u"waiting for you to add this deploy key"_s};
     QTest::newRow("an unreachable repository")
         << Mishap {[](CastleStage &stage) { stage.universe.guests.git = nullptr; },
                source,
@@ -510,15 +512,15 @@ void TestFluxLife::tellsHowTheClusterDiffers()
     const QStringList told = compare({});
     QCOMPARE(told.size(), 2);
     QVERIFY2(told.filter(u"Deployment blog/blog"_s).size() == 1, qPrintable(told.join(u'\n')));
-    QVERIFY2(
-        told.filter(u"spec.interval is 77m, in Git "_s).size() == 1, qPrintable(told.join(u'\n')));
+    QVERIFY2(told.filter(u"spec.interval is 77m in the cluster and "_s).size() == 1,
+        qPrintable(told.join(u'\n')));
     QCOMPARE(compare(u"blog"_s).size(), 1);
     objects.patch({release, u"HelmRelease"_s, u"metallb-system"_s, u"metallb"_s},
         QJsonObject {{u"spec"_s,
             QJsonObject {{u"values"_s,
                 QJsonObject {{u"frrk8s"_s, QJsonObject {{u"enabled"_s, u"hunter2"_s}}}}}}}});
     const QString values = compare(u"metallb"_s).join(u'\n');
-    QVERIFY2(values.contains(u"spec.values.frrk8s.enabled is not as in Git"_s)
+    QVERIFY2(values.contains(u"spec.values.frrk8s.enabled differs from Git"_s)
             && !values.contains(u"hunter2"_s), // it may stand encrypted in Git
         qPrintable(values));
 

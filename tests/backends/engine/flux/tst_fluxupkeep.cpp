@@ -142,7 +142,7 @@ private Q_SLOTS:
         Home home(small().extras().allComponents().castle());
         QVERIFY(await(home.open()->keys->write(u"alerts"_s, Secret("hunter2"))));
         const QString said = home.deploy();
-        CASTELLO_SAYS(said, u"is no address of a webhook");
+        CASTELLO_SAYS(said, u"is not a webhook URL");
         QVERIFY(!said.contains(u"hunter2") && home.universe.guests.machines().empty());
     }
 
@@ -157,7 +157,7 @@ private Q_SLOTS:
         seen.isConnected = true;
         QVERIFY(runInVirtualTime(home.universe.scheduler, observePlantedSecrets(cluster, &seen, {}))
                 .value());
-        CASTELLO_SAYS(seen.reasons.join(u'\n'), u"has no “alerts-new”");
+        CASTELLO_SAYS(seen.reasons.join(u'\n'), u"has no entry “alerts-new”");
     }
 
     void takesVersionsOver_data()
@@ -185,7 +185,8 @@ private Q_SLOTS:
         QVERIFY(!home.isSettled());
         QVERIFY(
             !CastleDocument::open(home.file())->text().contains(after)); // a plan writes nothing
-        CASTELLO_SAYS(home.deploy(), QString::fromLatin1("went from " + before + " to " + after));
+        CASTELLO_SAYS(
+            home.deploy(), QString::fromLatin1("changed from " + before + " to " + after));
         QVERIFY(CastleDocument::open(home.file())->text().contains(after));
         QCOMPARE(home.inGit(path), changed);
         QVERIFY(Person(home.open()->infrastructure->remote.url)
@@ -201,7 +202,7 @@ private Q_SLOTS:
         home.replace(kTraefik, "41.3.0", "41.4.0");
         home.replace(kTraefik, "timeout: 15m", "timeout: 20m");
         home.castle.versions.traefik = u"41.5.0"_s;
-        CASTELLO_SAYS(home.deploy(), u"the castle's 41.5.0 replaces it");
+        CASTELLO_SAYS(home.deploy(), u"(to 41.5.0); the version in the castle file is used");
         QVERIFY(home.inGit(kTraefik).contains("41.5.0") && home.inGit(kTraefik).contains("20m"));
         QVERIFY(home.isSettled());
     }
@@ -259,7 +260,7 @@ private Q_SLOTS:
         const Diagnostic finding = home.seen().findings.value(0);
         QCOMPARE(finding.rule, u"flux-dependency");
         QCOMPARE(finding.severity, Severity::Warning);
-        CASTELLO_SAYS(home.deploy(), u"apps needs infra-traefik, which somebody took out");
+        CASTELLO_SAYS(home.deploy(), u"apps depends on infra-traefik, which was removed");
     }
 
     void waitsForNoFolderThatIsGone()
@@ -293,14 +294,15 @@ private Q_SLOTS:
         home.anna().change(own);
 
         const QString notes = home.deploy();
-        for (const QString &reason : {u"their schemas"_s,
+        for (const QString &reason : {u"which schema to use"_s,
                  u"Markdown"_s,
                  u"no longer prunes"_s,
                  u"every hour"_s,
                  u"10 %"_s}) {
             CASTELLO_SAYS(notes, reason);
         }
-        QVERIFY2(!notes.contains(u"stay as they are") && !notes.contains(u"Renovate"),
+        QVERIFY2(!notes.contains(u"left unchanged") && !notes.contains(u"not overwritten")
+                && !notes.contains(u"Renovate"),
             qPrintable(notes));
         for (const auto &[path, text] : own.asKeyValueRange()) {
             QCOMPARE(home.inGit(path), text);
@@ -321,7 +323,7 @@ private Q_SLOTS:
         home.replace(path, "  sourceRef:\n", "  patches: []\n  sourceRef:\n");
         const QByteArray own = home.inGit(path);
         const QString notes = home.deploy();
-        CASTELLO_SAYS(notes, u"they stay as they are: clusters/tazlab/apps.yaml");
+        CASTELLO_SAYS(notes, u"they are left unchanged: clusters/tazlab/apps.yaml");
         QVERIFY(!notes.contains(u"no longer prunes"));
         QCOMPARE(home.inGit(path), own);
         QCOMPARE(home.seen().findings.value(0).rule, u"flux-prune");

@@ -61,7 +61,7 @@ private Q_SLOTS:
         stage.universe.scheduler.advance(1min);
         CASTELLO_SAYS(deployRefusal(stage), u"games");
         world.access.withhold(u"/mapping"_s, u"Mapping.Use"_s);
-        CASTELLO_SAYS(deployRefusal(stage), u"Mapping.Use on /mapping/pci/gpu");
+        CASTELLO_SAYS(deployRefusal(stage), u"Mapping.Use on the path /mapping/pci/gpu");
     }
 
     void aLaterDiskGoesToItsOwnStorage()
@@ -90,7 +90,7 @@ private Q_SLOTS:
         stage.castle.groups[1].extensions = {u"siderolabs/zfs"_s};
         QCOMPARE(deployCompletely(stage), QString());
         stage.castle.groups[1].hasSecureBoot = false;
-        CASTELLO_SAYS(deployRefusal(stage), u"Secure Boot cannot be switched for worker-1");
+        CASTELLO_SAYS(deployRefusal(stage), u"Secure Boot cannot be turned on or off for worker-1");
     }
 
     void vmidsAvoidOtherRangesAndHiddenVms()

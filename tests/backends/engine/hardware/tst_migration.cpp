@@ -44,7 +44,7 @@ private Q_SLOTS:
         const auto started = labVm(stage, 420).powerChanged;
         request(stage, 1, u"pve2"_s);
         const Plan plan = planOf(stage);
-        CASTELLO_SAYS(notesOf(plan), u"worker-1 migrates live to pve2");
+        CASTELLO_SAYS(notesOf(plan), u"worker-1 is live-migrated to pve2");
         QCOMPARE(plan.machines.at(1).attributes.last().after, u"topology.kubernetes.io/zone"_s);
         QCOMPARE(deployCompletely(stage), QString());
         QCOMPARE(labVm(stage, 420).host, u"pve2"_s);
@@ -56,7 +56,8 @@ private Q_SLOTS:
         LivingStage stage(withGpu());
         request(stage, 1, u"pve2"_s);
         const Plan plan = planOf(stage);
-        CASTELLO_SAYS(notesOf(plan), u"cannot migrate live, because it has a PCI or USB device");
+        CASTELLO_SAYS(
+            notesOf(plan), u"cannot be live-migrated, because the VM has a PCI or USB device");
         QCOMPARE(subjectsOf(plan, StepKind::CordonAndDrain), {u"worker-1"_s});
         QCOMPARE(deployCompletely(stage), QString());
         QCOMPARE(labVm(stage, 420).host, u"pve2"_s);

@@ -89,11 +89,11 @@ private Q_SLOTS:
             "a host loses its power",
             [](LivingStage &stage) { lab::loseHost(stage.universe.world, u"pve1"_s, 0s); },
             u"host/home/pve1"_s,
-            u"lost its power|2 of 3 votes|Switch it on"_s);
+            u"lost its power|2 of 3 votes|Power on the host"_s);
         row("every host does",
             loseEveryHost,
             u"host/home/pve2"_s,
-            u"lost its power|no quorum|Switch it on"_s);
+            u"lost its power|no quorum|Power on the host"_s);
         row("a full disk",
             mishap(Mishap::FullDisk, u"worker-2"_s),
             u"disk/worker-2/system"_s,
@@ -101,7 +101,7 @@ private Q_SLOTS:
         row("a full disk of Longhorn",
             mishap(Mishap::FullLonghornDisk, u"worker-2"_s),
             u"disk/worker-2/longhorn"_s,
-            u"is full|No replica|enlarge"_s);
+            u"is full|No new replicas|enlarge"_s);
         row("a volume without replicas",
             mishap(Mishap::LostReplicas),
             u"volume/blog/posts"_s,
@@ -117,11 +117,11 @@ private Q_SLOTS:
         row("a container that cannot start",
             mishap(Mishap::CrashingImage, u"blog"_s),
             u"deployment/blog/blog"_s,
-            u"exits|does not answer|previous run"_s);
+            u"exits|is unavailable|previous run"_s);
         row("a wrong image name",
             mistypeImage,
             u"deployment/blog/blog"_s,
-            u"no image of this name|old replicas still answer|Correct the image"_s);
+            u"no image of this name|old replicas are still available|Correct the image"_s);
         row(
             "a suspended Flux",
             [](LivingStage &stage) {
@@ -129,11 +129,11 @@ private Q_SLOTS:
                     kBlogPart, {{u"spec"_s, QJsonObject {{u"suspend"_s, true}}}});
             },
             u"kustomization/flux-system/app-blog"_s,
-            u"suspended|are not applied|flux resume"_s);
+            u"suspended|does not apply changes|flux resume"_s);
         row("an unreachable repository",
             loseGit,
             u"gitrepository/flux-system/flux-system"_s,
-            u"does not reach|are not applied|Git server"_s);
+            u"cannot reach|does not apply changes|Git server"_s);
         row("an expired certificate",
             mishap(Mishap::ExpiredCertificate),
             u"certificate/blog/blog-tls"_s,
@@ -145,7 +145,7 @@ private Q_SLOTS:
                     {u"controlplane-2"_s, u"etcd"_s, u"Failed"_s, u"Error running etcd"_s});
             },
             u"etcd/tazlab"_s,
-            u"controlplane-2|lost with one more|before another"_s);
+            u"controlplane-2|lost if one more member fails|before another"_s);
     }
 
     void namesTroubleInTime()
@@ -267,7 +267,7 @@ private Q_SLOTS:
         lab::cutOffHost(stage.universe.world, u"pve3"_s, 0s);
         QVERIFY(stage.until([&] { return stage.report.needsAttention(); }));
         CASTELLO_SAYS(
-            stage.report.summary(), u"1 thing(s) need attention, first: Host home/pve3 (CutOff)");
+            stage.report.summary(), u"1 item(s) need attention, first: Host home/pve3 (CutOff)");
     }
 
     void bearsWithABusyProviderAndDoesNotInsistOnARefusingOne()
@@ -317,7 +317,7 @@ private Q_SLOTS:
         stage.watch();
         QVERIFY(stage.run(Plan::Purpose::Destroy).value()->isComplete());
         QVERIFY(stage.until([&] { return stage.report.items.isEmpty(); }));
-        QCOMPARE(stage.lookOnce().summary, u"Nothing of this castle is deployed."_s);
+        QCOMPARE(stage.lookOnce().summary, u"This castle is not deployed."_s);
     }
 };
 

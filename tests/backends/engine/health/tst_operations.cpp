@@ -123,14 +123,15 @@ private Q_SLOTS:
         stage.universe.scheduler.advance(5s);
         QCOMPARE(told(stage, restart)->steps.first(), u"Drain worker-1"_s);
         QCOMPARE(perform(stage, {Kind::Cordon, u"worker-2"_s}), QString());
-        CASTELLO_SAYS(told(stage, restart)->consequences.last(), u"nowhere to go");
+        CASTELLO_SAYS(
+            told(stage, restart)->consequences.last(), u"no other node can take its pods");
     }
 
     void scalesAndRollsOut()
     {
         LivingStage stage;
         const Operation scale {Kind::Scale, u"blog"_s, 3};
-        CASTELLO_SAYS(told(stage, scale)->consequences.first(), u"Flux sets it back");
+        CASTELLO_SAYS(told(stage, scale)->consequences.first(), u"Flux will revert this");
         QCOMPARE(perform(stage, scale), QString());
         stage.universe.scheduler.advance(5s);
         const QStringList before = podsOf(stage, u"blog"_s);

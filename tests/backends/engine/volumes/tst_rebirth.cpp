@@ -288,7 +288,7 @@ private Q_SLOTS:
                     {{u"frontend"_s, u"blockdev"_s}, {u"size"_s, QString::number(kept.bytes)}});
             }
         };
-        CASTELLO_SAYS(deployFailure(stage), u"was made without its data");
+        CASTELLO_SAYS(deployFailure(stage), u"was created without its data");
         stage.arrived = {};
         stage.pass(10min);
         QVERIFY(std::ranges::contains(stage.stored(), kept.backup, &lab::StoredBackup::name));
@@ -332,7 +332,7 @@ private Q_SLOTS:
         QCOMPARE(stage.destroy(), QString());
         const DataStage::Contents before = stage.last;
         const lab::StoredBackup listed = stage.stored().takeLast();
-        CASTELLO_SAYS(deployFailure(stage), u"only backups of it that are older");
+        CASTELLO_SAYS(deployFailure(stage), u"only backups of this volume that are older");
 
         stage.stored().prepend(listed); // an older one ended after it
         QCOMPARE(deployFailure(stage), QString());
@@ -427,7 +427,7 @@ private Q_SLOTS:
         DataStage stage(1, castle);
         CASTELLO_SAYS(planOf(stage).noteTexts().join(u' '), u"without a backup");
         const Plan down = destroyPlanOf(stage);
-        QCOMPARE(toText(down.volumes.value(0)), u"1GiB, has no backup and is lost"_s);
+        QCOMPARE(toText(down.volumes.value(0)), u"1GiB, the volume has no backup and is lost"_s);
         QCOMPARE(down.steps.size(), 4);
         QCOMPARE(stage.destroy(), QString());
         QVERIFY(stage.stored().isEmpty());

@@ -222,7 +222,7 @@ private Q_SLOTS:
                 ? Fate::NeverSent
                 : Fate::Answered;
         };
-        CASTELLO_SAYS(notesOf(planOf(stage)), u"Longhorn could not be asked");
+        CASTELLO_SAYS(notesOf(planOf(stage)), u"could not query Longhorn");
         stage.fate = {};
     }
 

@@ -120,7 +120,8 @@ private Q_SLOTS:
         CASTELLO_SAYS(propose(kClaim, day.addDays(-2).toString(Qt::ISODate)).error().message,
             u"no such backup");
         CASTELLO_SAYS(propose(kClaim, u"yesterday"_s).error().message, u"no such backup");
-        CASTELLO_SAYS(propose(u"shop/data"_s, {}).error().message, u"there are: shop/data-1");
+        CASTELLO_SAYS(
+            propose(u"shop/data"_s, {}).error().message, u"use one of these: shop/data-1");
     }
 
     void aTakeBackThatIsKilledLosesNothing()
@@ -149,7 +150,7 @@ private Q_SLOTS:
             stage.pass(10s);
             if (const QString told = wasKilled ? stage.operate(operation) : QString();
                 !told.isEmpty()) {
-                CASTELLO_SAYS(told, u"a deploy goes on with it");
+                CASTELLO_SAYS(told, u"run a deploy to continue it");
                 QCOMPARE(deployFailure(stage), QString());
             }
             stage.pass(20s);
@@ -166,11 +167,11 @@ private Q_SLOTS:
         SpreadStage stage;
         lab::cutOffHost(stage.universe.world, stage.host, 0s);
         stage.pass(2min);
-        CASTELLO_SAYS(stage.release(true), u"Talos answers there");
+        CASTELLO_SAYS(stage.release(true), u"the machine's Talos API still responds");
 
         stage.isolate();
         stage.pass(10min);
-        CASTELLO_SAYS(stage.release(), u"nothing proves that");
+        CASTELLO_SAYS(stage.release(), u"Castello cannot confirm that");
         QVERIFY(!deployFailure(stage).isEmpty());
         const QByteArray before = stage.data().content;
         stage.pass(10min);
@@ -190,7 +191,7 @@ private Q_SLOTS:
         CASTELLO_SAYS(stage.release(true), u"may still write");
         stage.universe.guests.mishaps.add(lab::Mishap::IsolatedHost, stage.host);
         stage.pass(2min);
-        CASTELLO_SAYS(stage.release(true), u"says that its VM runs");
+        CASTELLO_SAYS(stage.release(true), u"reports that the VM is running");
         stage.universe.guests.mishaps = {};
         stage.pass(2min);
 
@@ -216,7 +217,7 @@ private Q_SLOTS:
         stage.universe.guests.mishaps.add(lab::Mishap::IsolatedHost, stage.host);
         stage.pass(1min);
         lab::fenceHost(stage.universe.world, stage.host, {});
-        CASTELLO_SAYS(stage.release(), u"nothing proves that");
+        CASTELLO_SAYS(stage.release(), u"Castello cannot confirm that");
         stage.pass(2min);
         QCOMPARE(stage.release(), QString());
         stage.checkMoved();
@@ -244,7 +245,7 @@ private Q_SLOTS:
         }));
         CASTELLO_SAYS(
             stage.plan(Plan::Purpose::Destroy).value().value().plan.noteTexts().join(u' '),
-            u"the last backup fails");
+            u"the final backup will fail");
     }
 };
 

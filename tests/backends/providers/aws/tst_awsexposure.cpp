@@ -118,7 +118,7 @@ private Q_SLOTS:
         stage.cloud = u"cloud"_s;
         stage.journal = u"at-cloud"_s;
         CASTELLO_SAYS(stage.exposure(),
-            u"On the internet: longhorn.home.lan, nas.lan, page.example.org, wiki.lan");
+            u"Reachable from the internet: longhorn.home.lan, nas.lan, page.example.org, wiki.lan");
     }
 
     /// As in a deployment of an earlier release: neither side has the PROXY protocol.

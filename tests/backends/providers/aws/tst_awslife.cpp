@@ -260,12 +260,12 @@ private Q_SLOTS:
         QCOMPARE(stage.universe.cloud.setHabit(u"sold-out"_s, u"t3.large"_s), QString());
         const auto soldOut = stage.region.habits.soldOut;
         stage.castle.groups[0].memory = Mebibytes::fromGibibytes(8);
-        CASTELLO_SAYS(failureOf(stage), u"runs as a t3.medium again");
+        CASTELLO_SAYS(failureOf(stage), u"is running with its previous type t3.medium");
         QCOMPARE(stage.inventory(), before);
         stage.universe.scheduler.advance(5min);
         QCOMPARE(stage.universe.cloud.setHabit(u"sold-out"_s, u"t3.medium"_s), QString());
         stage.region.habits.soldOut.unite(soldOut);
-        CASTELLO_SAYS(failureOf(stage), u"again either: it is off");
+        CASTELLO_SAYS(failureOf(stage), u"either, so it is stopped");
         stage.region.habits.soldOut.clear();
         stage.castle = unchanged;
         QCOMPARE(failureOf(stage), QString());
@@ -280,7 +280,7 @@ private Q_SLOTS:
         stage.castle.providers.insert(u"sky"_s, stage.castle.providers.take(u"cloud"_s));
         stage.cloud = u"sky"_s;
         for (const auto purpose : {Plan::Purpose::Deploy, Plan::Purpose::Destroy}) {
-            CASTELLO_SAYS(failureOf(stage, purpose), u"call providers.sky “cloud” again");
+            CASTELLO_SAYS(failureOf(stage, purpose), u"rename providers.sky back to “cloud”");
         }
     }
 

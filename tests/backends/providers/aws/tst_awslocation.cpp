@@ -97,7 +97,8 @@ private Q_SLOTS:
         stage.castle.providers.remove(std::exchange(stage.cloud, {}));
         const QList<OtherDeployment> others = otherDeployments(*stage.open());
         QCOMPARE(others.size(), 1);
-        CASTELLO_SAYS(others.first().toText(), u"“cloud” ("_s + kWhere + u") and costs about $"_s);
+        CASTELLO_SAYS(
+            others.first().toText(), u"“cloud” ("_s + kWhere + u"), where it costs about $"_s);
         QVERIFY(others.first().deployment->dollarsPerMonth > 150);
         const SitePointer home = stage.open();
         stage.castle = withCloud;

@@ -148,7 +148,7 @@ private Q_SLOTS:
         QCOMPARE(stage.move({}, kCloud), QString());
         CASTELLO_SAYS(stage.said, u".elb.eu-central-1.invalid: page.example.org");
         QCOMPARE(stage.move(kCloud, {}), QString());
-        CASTELLO_SAYS(stage.said, u"answer at 192.168.1.240: page.example.org");
+        CASTELLO_SAYS(stage.said, u"respond at 192.168.1.240: page.example.org");
     }
 
     /// Traefik says 404 then, which alone would be an answer.
@@ -214,7 +214,7 @@ private Q_SLOTS:
             return call.startsWith(u"https://") ? Fate::NeverSent : Fate::Answered;
         };
         stage.fate = loseVisits;
-        CASTELLO_SAYS(stage.move({}, kCloud), u"page.example.org (no answer)");
+        CASTELLO_SAYS(stage.move({}, kCloud), u"page.example.org (no response)");
         QCOMPARE(stage.universe.world.vms.size(), 2);
         stage.at({}); // as the error says, where they need not answer
         QCOMPARE(failureOf(stage, Plan::Purpose::Destroy), QString());
@@ -244,8 +244,9 @@ private Q_SLOTS:
             QFile::remove(stage.at(kCloud)->filesFolder + u"/at-cloud/bootstrap/volumes.yaml"_s));
         QCOMPARE(failureOf(stage), QString());
         CASTELLO_SAYS(stage.move({}, kCloud),
-            u"does not have the data of shop/data-1, so what is left of tazlab stays. Destroy "
-            u"tazlab-cloud (“castello destroy FILE --provider lab/cloud”)");
+            u"does not have the data of the PVC shop/data-1, "
+            u"so the remaining resources of the old cluster tazlab are "
+            u"not destroyed. Destroy tazlab-cloud (“castello destroy FILE --provider lab/cloud”)");
         QCOMPARE(stage.universe.world.vms.size(), 2);
         QCOMPARE(loadVolumeList(*stage.at({}))->volumes.size(), 2);
     }
@@ -259,7 +260,7 @@ private Q_SLOTS:
         const QString why = failureOf(stage);
         QVERIFY2(why.isEmpty(), qPrintable(why));
         stage.at(kCloud);
-        CASTELLO_SAYS(failureOf(stage), u"lives in another cluster");
+        CASTELLO_SAYS(failureOf(stage), u"is in use in another cluster");
     }
 
     void givingUpAsTheManualSaysBringsHomeBackWithItsData()
@@ -270,7 +271,7 @@ private Q_SLOTS:
         const QString list = stage.at(kCloud)->filesFolder + u"/at-cloud/bootstrap/volumes.yaml"_s;
         QVERIFY(stage.destroyWithoutData());
         stage.at({});
-        CASTELLO_SAYS(failureOf(stage), u"If that cluster is destroyed, delete that file");
+        CASTELLO_SAYS(failureOf(stage), u"If that cluster has been destroyed, delete that file");
         QVERIFY(QFile::remove(list));
         QCOMPARE(failureOf(stage), QString());
         QCOMPARE(stage.answering(u"shop"_s), 2);
@@ -298,7 +299,7 @@ private Q_SLOTS:
     void dataOnNfsStopsItBeforeAnythingIsDone()
     {
         MovingStage stage(DataStage::kTarget);
-        CASTELLO_SAYS(stage.move({}, kCloud), u"cannot move");
+        CASTELLO_SAYS(stage.move({}, kCloud), u"cannot be moved");
         QCOMPARE(stage.answering(u"shop"_s), 2);
         QVERIFY(stage.universe.cloud.things().isEmpty());
     }

@@ -41,8 +41,8 @@ private Q_SLOTS:
         stage.universe.cloud.api.logins.first().policy = QJsonDocument::fromJson(
             contentOf(sourcePath(u"tests/data/released/1b89464/aws-policy.json"_s)))
                                                              .object();
-        CASTELLO_SAYS(failureOf(stage), u"may not do ec2:GetSecurityGroupsForVpc;");
-        CASTELLO_SAYS(stage.messages.join(u'\n'), u"Nothing that is charged exists");
+        CASTELLO_SAYS(failureOf(stage), u"lack permission for ec2:GetSecurityGroupsForVpc;");
+        CASTELLO_SAYS(stage.messages.join(u'\n'), u"No billable resources exist");
     }
 
     void aMissingLaunchPermissionIsFoundBeforeTheLoadBalancer()
@@ -140,7 +140,7 @@ private Q_SLOTS:
         QCOMPARE(stage.inventory().value(u"i"_s), 1); // it is stopped
         if (isSoldOut) {
             QCOMPARE(stage.universe.cloud.setHabit(u"sold-out"_s, u"t3.2xlarge"_s), QString());
-            CASTELLO_SAYS(failureOf(stage), u"runs as a t3.xlarge again");
+            CASTELLO_SAYS(failureOf(stage), u"is running with its previous type t3.xlarge");
             QCOMPARE(stage.inventory(), before);
             stage.region.habits.soldOut.clear();
         }

@@ -188,7 +188,7 @@ void TestCloudLife::aCopyWithOurTagsIsNeverTouched()
     stage.universe.scheduler.advance(1min);
     for (int run = 0; run < 2; ++run) { // the second time it is the only one with these tags
         const StageOutcome outcome = stage.run(Destroy).value().value();
-        QCOMPARE(outcome.plan.noteTexts().filter(u"no deploy made it"_s).size(), 1);
+        QCOMPARE(outcome.plan.noteTexts().filter(u"no deploy created it"_s).size(), 1);
         QCOMPARE(outcome.run.notDone, QList {u"delete-resource/sky/network"_s});
         QVERIFY(outcome.plan.noteTexts().contains(u"Delete the network"_s));
         QCOMPARE(stage.state().filter(u"instance "_s), QList {u"instance worker-1 a 8GiB on"_s});

@@ -190,7 +190,7 @@ void TestAdoption::refuses_data()
     row("it runs", u"shut it down"_s, [](lab::Vm &vm) { vm.isRunning = true; });
     row("a template", u"template"_s, [](lab::Vm &vm) { vm.config[u"template"_s] = u"1"_s; });
     row("locked", u"backup"_s, [](lab::Vm &vm) { vm.lock = u"backup"_s; });
-    row("a small disk", u"grow them"_s, [](lab::Vm &vm) {
+    row("a small disk", u"enlarge them"_s, [](lab::Vm &vm) {
         vm.config[u"scsi0"_s].replace(u"size=40G"_s, u"size=4G"_s);
     });
     row("no data disk", u"dataDisks.longhorn"_s, [](lab::Vm &vm) { vm.config.remove(u"scsi1"_s); });
@@ -225,7 +225,7 @@ void TestAdoption::refusesWhatTheMachineHasAlready()
     deploy();
     const auto adoption = propose();
     QCOMPARE(codeOf(adoption), ErrorCode::Conflict);
-    QVERIFY2(adoption.error().message.contains(u"take that one away first"_s),
+    QVERIFY2(adoption.error().message.contains(u"remove that VM first"_s),
         qPrintable(adoption.error().message));
 }
 

@@ -142,7 +142,7 @@ void TestEveryRelease::refusesAnOldOne()
     const auto refused = run(Plan::Purpose::Deploy);
     QVERIFY(refused && refused->error);
     QCOMPARE(refused->error->code, ErrorCode::InvalidInput);
-    QVERIFY2(refused->error->message.contains("update it to 8.0"_L1),
+    QVERIFY2(refused->error->message.contains("Upgrade it to 8.0"_L1),
         qPrintable(refused->error->message));
     QVERIFY(m_bench->world.vms.empty());
 }

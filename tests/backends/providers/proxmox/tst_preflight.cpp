@@ -245,8 +245,9 @@ void TestPreflight::saysWhyTalosIsInstalled()
     old.release = {u"8.3.5"_s, u"8.3"_s};
     ProviderView isosOnly = goodProvider();
     isosOnly.storages[u"pve"_s].first().content = {u"iso"_s};
-    for (const auto &[view, reason] : {std::pair(old, u"Proxmox VE 8.3.5 imports no disk images"_s),
-             std::pair(isosOnly, u"pvesm set local --content iso,import"_s)}) {
+    for (const auto &[view, reason] :
+        {std::pair(old, u"Proxmox VE 8.3.5 cannot import disk images"_s),
+            std::pair(isosOnly, u"pvesm set local --content iso,import"_s)}) {
         const auto findings = judged(view);
         QCOMPARE(findings.size(), 1);
         QCOMPARE(findings.first().severity, Severity::Hint);
@@ -296,7 +297,7 @@ void TestPreflight::findsWhatIsMissing_data()
         "one right less on the pool",
         [](ProviderView &view) { view.permissions[u"/pool/tazlab"_s].remove(u"VM.Allocate"_s); },
         u"rights"_s,
-        u"castello@pve!app lacks VM.Allocate on /pool/tazlab of home"_s);
+        u"castello@pve!app lacks VM.Allocate on the path /pool/tazlab of provider home"_s);
     row(
         "no right to the bridge",
         [](ProviderView &view) {
@@ -439,7 +440,7 @@ void TestPreflight::secretsNeedAnOperatorWhoIsHere()
     QVERIFY(findings().first().summary.contains("names no operator"_L1));
     QVERIFY(findings().first().detail.contains(me));
     site->operators = site->castle.secrets.operators = {u"age1somebody"_s};
-    QVERIFY(findings().first().summary.contains("none of the castle's operators is you"_L1));
+    QVERIFY(findings().first().summary.contains("you are not one of the castle's operators"_L1));
     const auto fix = findings().first().fix;
     QVERIFY(fix && fix->edits.first().yaml == u"[age1somebody, %1]"_s.arg(me));
     site->operators.append(me);
@@ -460,7 +461,8 @@ void TestPreflight::castlesShareNoSecrets()
     Plan plan;
     plan.steps.append(Step {});
     const auto findings = await(checkSecrets(std::make_shared<Cluster>(site), plan, {}));
-    QVERIFY(findings && findings->first().summary.startsWith(u"twin.castle.yaml"_s));
+    QVERIFY(
+        findings && findings->first().summary.startsWith(u"the castle file twin.castle.yaml"_s));
     QCOMPARE(findings->first().severity, Severity::Error);
 }
 

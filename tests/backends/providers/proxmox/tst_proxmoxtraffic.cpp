@@ -317,7 +317,7 @@ void TestProxmoxTraffic::tellsWhatADestroyWarnedOf()
     const auto left
         = runInVirtualTime(m_bench->scheduler, findLeftovers(homeOf(*site), (*planned)->plan, {}));
     QVERIFY(left && left->has_value());
-    QCOMPARE((**left).things, QStringList {u"fast:400/vm-400-disk-7.raw on home/pve1"_s});
+    QCOMPARE((**left).things, QStringList {u"volume fast:400/vm-400-disk-7.raw on home/pve1"_s});
 }
 
 QTEST_GUILESS_MAIN(TestProxmoxTraffic)

@@ -238,11 +238,11 @@ void TestSops::noticesChanges_data()
     QTest::addColumn<QByteArray>("before");
     QTest::addColumn<QByteArray>("after");
     QTest::addColumn<QString>("word");
-    QTest::newRow("a value under another key")
-        << "password: ENC"_ba << "passwort: ENC"_ba << u"value at stringData.passwort"_s;
+    QTest::newRow("a value under another key") << "password: ENC"_ba << "passwort: ENC"_ba
+                                               << u"the value of the field stringData.passwort"_s;
     QTest::newRow("a value of another type") << ",type:bool]"_ba << ",type:str]"_ba << QString();
-    QTest::newRow("a value taken away")
-        << "  empty: \"\"\n"_ba << "  empty: x\n"_ba << u"value at stringData.empty"_s;
+    QTest::newRow("a value taken away") << "  empty: \"\"\n"_ba << "  empty: x\n"_ba
+                                        << u"the value of the field stringData.empty"_s;
     QTest::newRow("another time") << "12:30:05Z"_ba << "12:30:06Z"_ba << u"MAC"_s;
     QTest::newRow("another rule") << "mac_only_encrypted: true"_ba << "mac_only_encrypted: false"_ba
                                   << u"MAC"_s;

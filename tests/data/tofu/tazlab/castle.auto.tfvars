@@ -1,4 +1,4 @@
-# A castle of Castello. variables.tf says what each value is for.
+# The values from the castle file. variables.tf describes each of them.
 
 castle = {
   name = "tazlab"

@@ -46,7 +46,8 @@ QString variable(const TofuInput &input, const QString &path)
 bool isNamedIn(const QString &readme, const QStringList &path)
 {
     static const QRegularExpression key(u"`([A-Za-z.*]+)`(?=[^|\\n]* \\| )"_s);
-    for (const auto &match : key.globalMatch(readme.section(u"| key | where it is |"_s, 1))) {
+    const QString table = readme.section(u"| key in the castle file | in this project |"_s, 1);
+    for (const auto &match : key.globalMatch(table)) {
         const QStringList named = match.captured(1).split(u'.');
         if (std::ranges::equal(named,
                 path.mid(0, named.size()),

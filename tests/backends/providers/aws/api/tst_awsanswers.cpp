@@ -84,22 +84,26 @@ private Q_SLOTS:
         row("RequestLimitExceeded", 503, Cause::Throttled, Unreachable, "in a minute");
         row("ThrottlingException", 400, Cause::Throttled, Unreachable, "in a minute");
         row("TooManyRequestsException", 400, Cause::Throttled, Unreachable, "in a minute");
-        row("Unheard.NotFound", 500, Cause::Fault, UnknownOutcome, "looked up");
+        row("Unheard.NotFound", 500, Cause::Fault, UnknownOutcome, "was carried out");
         row("InsufficientInstanceCapacity", 500, Cause::NoCapacity, Conflict, "again later");
         row("VcpuLimitExceeded", 400, Cause::Quota, Conflict, "Service Quotas");
         row("TooManyLoadBalancers", 400, Cause::Quota, Conflict, "eu-west-1");
         row("InvalidInstanceID.NotFound", 400, Cause::Unknown, NotFound, "too new");
-        row("DependencyViolation", 400, Cause::InUse, Conflict, "still uses");
-        row("InvalidIPAddress.InUse", 400, Cause::Exists, Conflict, "is taken");
-        row("DuplicateLoadBalancerName", 400, Cause::Exists, Conflict, "is taken");
+        row("DependencyViolation", 400, Cause::InUse, Conflict, "still in use");
+        row("InvalidIPAddress.InUse", 400, Cause::Exists, Conflict, "already exists");
+        row("DuplicateLoadBalancerName", 400, Cause::Exists, Conflict, "already exists");
         row("IncorrectInstanceState", 400, Cause::WrongState, Conflict, "started or stopped");
-        row("IdempotentParameterMismatch", 400, Cause::TokenReused, Conflict, "other settings");
-        row("OperationNotPermitted", 400, Cause::Protected, PermissionDenied, "protected");
+        row("IdempotentParameterMismatch", 400, Cause::TokenReused, Conflict, "different settings");
+        row("OperationNotPermitted",
+            400,
+            Cause::Protected,
+            PermissionDenied,
+            "deletion protection");
         row("UnauthorizedOperation", 403, Cause::NoRight, PermissionDenied, "ec2:RunInstances");
         row("InvalidClientTokenId", 403, Cause::BadKeys, PermissionDenied, "these keys");
         row("RequestExpired", 400, Cause::Expired, PermissionDenied, "clock");
         row("OptInRequired", 401, Cause::NotEnabled, PermissionDenied, "not enabled");
-        row("InvalidSubnet.Range", 400, Cause::BadValue, InvalidInput, "correct it");
+        row("InvalidSubnet.Range", 400, Cause::BadValue, InvalidInput, "correct the value");
         row("Unheard", 400, Cause::Other, Unexpected, "API reference");
     }
 

@@ -301,7 +301,7 @@ void TestImageSteps::withoutTheRightWeSendIt()
     QVERIFY2(imageThere().endsWith("nocloud-amd64.qcow2"_L1), qPrintable(imageThere()));
     QCOMPARE(sent("/upload"), 1);
     QCOMPARE(m_sent.size(), 1);
-    QVERIFY2(m_notebook.said.contains(u"the image to be sent to home/pve1: 100 %"_s),
+    QVERIFY2(m_notebook.said.contains(u"uploading the image to home/pve1: 100 %"_s),
         qPrintable(m_notebook.said.join(u'\n')));
 }
 

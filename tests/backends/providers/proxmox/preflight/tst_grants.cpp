@@ -169,7 +169,7 @@ void TestGrants::saysWhatTheUserMayLack()
     const auto left = findings("tom@pam!castello=secret");
     QCOMPARE(left.size(), 1);
     QCOMPARE(left.first().rule, u"preflight-transfer"_s);
-    QVERIFY2(left.first().detail.contains("What it lacks itself, its token lacks, too"_L1),
+    QVERIFY2(left.first().detail.contains("cannot have a privilege that the user lacks"_L1),
         qPrintable(left.first().detail));
 }
 

@@ -144,17 +144,17 @@ void TestTemplateRules::findsWhatIsWrong_data()
     });
     row("one on another host",
         u"template"_s,
-        u"the template talos is on pve2, and pve has none"_s,
+        u"the template talos is on the host pve2, but not on pve"_s,
         [](ProviderView &view, Castle &) { view.templates = {seen(9000, u"pve2"_s)}; });
     row("no right to clone it",
         u"rights"_s,
-        u"lacks VM.Clone on /vms/9000"_s,
+        u"lacks VM.Clone on the path /vms/9000"_s,
         [](ProviderView &view, Castle &) {
             view.permissions[u"/vms/9000"_s].remove(u"VM.Clone"_s);
         });
     row("no right to its bridge",
         u"rights"_s,
-        u"SDN.Use on /sdn/zones/localnetwork/vmbr7"_s,
+        u"SDN.Use on the path /sdn/zones/localnetwork/vmbr7"_s,
         [](ProviderView &view, Castle &) {
             view.templates.first().content->bridges = {u"vmbr7"_s};
         });
@@ -189,7 +189,7 @@ void TestTemplateRules::findsWhatIsWrong_data()
     QTest::newRow("a second card") << Spoil([](ProviderView &view, Castle &) {
         view.templates.first().content->bridges = {u"vmbr0"_s, u"vmbr0"_s};
     }) << u"template"_s << Severity::Warning
-                                   << u"2 network card(s)"_s;
+                                   << u"2 network interface(s)"_s;
 }
 
 void TestTemplateRules::findsWhatIsWrong()
