@@ -7,6 +7,8 @@
 #include <grpcpp/grpcpp.h>
 #include <grpcpp/security/tls_credentials_options.h>
 
+#include <algorithm>
+#include <array>
 #include <mutex>
 
 namespace castello {
@@ -58,6 +60,19 @@ std::shared_ptr<grpc::Channel> openChannel(const TalosEntry &entry, const Socket
     const QString host = server.host.contains(u':') ? u'[' + server.host + u']' : server.host;
     const QString target = QStringLiteral("dns:///%1:%2").arg(host).arg(server.port);
     return grpc::CreateCustomChannel(target.toStdString(), credentialsFor(entry), arguments);
+}
+
+/// The messages with which grpc++ itself ends a call whose socket broke.
+bool describesBrokenSocket(const std::string &message)
+{
+    constexpr std::array kPhrases {"Socket closed",
+        "recvmsg",
+        "sendmsg",
+        "Connection reset",
+        "Broken pipe",
+        "Secure read failed"};
+    return std::ranges::any_of(
+        kPhrases, [&message](const char *phrase) { return message.contains(phrase); });
 }
 
 } // namespace
@@ -145,11 +160,13 @@ GrpcStream::End GrpcStream::finish()
     grpc::Status status;
     d->call->Finish(&status, this);
     d->wait();
-    // grpc++ reports a broken connection as Unavailable, which a server can also answer.
+    // grpc++ reports a broken connection as Unavailable, which a server can also answer. The
+    // channel's state alone does not tell them apart, because it can change after the call ends.
     return {GrpcStatus(int(status.error_code())),
         QString::fromStdString(status.error_message()),
         status.error_code() == grpc::UNAVAILABLE
-            && d->channel->GetState(false) != GRPC_CHANNEL_READY};
+            && (describesBrokenSocket(status.error_message())
+                || d->channel->GetState(false) != GRPC_CHANNEL_READY)};
 }
 
 void GrpcStream::cancel()

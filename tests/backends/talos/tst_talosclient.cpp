@@ -48,6 +48,7 @@ private Q_SLOTS:
     void distrust();
     void cutInMidCall_data();
     void cutInMidCall();
+    void aBrokenSocketCountsWhileTheChannelStillSeemsReady();
     void presence_data();
     void presence();
 
@@ -488,6 +489,16 @@ void TestTalosClient::cutInMidCall()
         QTEST(end.error().code, "code");
     };
     isChange ? check(client.bootstrap({})) : check(client.etcdMembers({}));
+}
+
+void TestTalosClient::aBrokenSocketCountsWhileTheChannelStillSeemsReady()
+{
+    const auto server = running([](const QByteArray &, const QByteArray &) {
+        return GrpcReply {.status = 14, .text = "Socket closed"};
+    });
+    const auto outcome = await(clientOf(server.port()).bootstrap({}));
+    QVERIFY(!outcome);
+    QCOMPARE(outcome.error().code, ErrorCode::UnknownOutcome);
 }
 
 void TestTalosClient::presence_data()
