@@ -26,7 +26,8 @@ LogView::LogView(QWidget *parent)
     connect(&m_turn, &QTimer::timeout, this, &LogView::flush);
     const auto pauseForReader = [this] {
         const QScrollBar *bar = verticalScrollBar();
-        if (!m_isWriting && (bar->value() < bar->maximum() || textCursor().hasSelection())) {
+        if (!m_isWriting && !document()->isEmpty()
+            && (bar->value() < bar->maximum() || textCursor().hasSelection())) {
             setPaused(true);
         }
     };

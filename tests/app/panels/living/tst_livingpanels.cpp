@@ -225,6 +225,15 @@ private Q_SLOTS:
         CASTELLO_SAYS(state->text(), u"has no log");
     }
 
+    /// A panel that has just been opened is lower than one line, and its scroll bar moves.
+    void anEmptyLogDoesNotPause()
+    {
+        LogView view;
+        view.verticalScrollBar()->setRange(0, 1);
+        view.verticalScrollBar()->setValue(0);
+        QVERIFY(!view.isPaused());
+    }
+
     void aLogWaitsForItsReader()
     {
         LogView view;
