@@ -172,10 +172,12 @@ private:
 
     void placeColumns(double left)
     {
+        constexpr double kMeterGap = 16; // the bars end left of the state mark, unlike the detail
         QList<double> widths;
         double needed = left + kHostInset - kHostGap;
         for (const CanvasItem *item : all(Shape::Host)) {
-            const double header = cardWidth(*item) + (item->capacity.isEmpty() ? 0 : kMeterWidth);
+            const double header
+                = cardWidth(*item) + (item->capacity.isEmpty() ? 0 : kMeterWidth + kMeterGap);
             widths.append(
                 std::max(header, m_hosts.at(item->cell.column).gridWidth + 2 * kHostInset));
             needed += widths.last() + kHostGap;

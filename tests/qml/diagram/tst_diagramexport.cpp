@@ -3,6 +3,7 @@
 
 #include "model/document/castledocument.h"
 #include "qml/diagram/diagramexport.h"
+#include "qml/diagram/layout/metrics.h"
 #include "qml/diagram/scenebuilder.h"
 #include "tests/qml/diagram/scenefaults.h"
 #include "tests/support/files.h"
@@ -53,6 +54,14 @@ class TestDiagramExport : public QObject
 {
     Q_OBJECT
 private Q_SLOTS:
+    void aNarrowHostHasRoomForItsDetailAndItsBars()
+    {
+        const Scene scene = buildScene({homeLab().castle, {}, LiveState(), {}});
+        const CanvasItem *host = scene.find(u"providers.home.hosts.pve3"_s);
+        QCOMPARE_GE(host->area.width(),
+            kTextInset + textWidth(host->detail, kDetailText) + kMeterWidth + kMarkRoom);
+    }
+
     void examplesAreValidAndTidy_data()
     {
         QTest::addColumn<QString>("name");
