@@ -332,7 +332,7 @@ QJsonObject LabShell::resolve(const QJsonObject &request)
     const auto port = quint16(request[u"port"_s].toInt());
     const auto found = portFor(host, port);
     return found ? QJsonObject {{u"port"_s, *found}}
-                 : failed(u"Nobody listens at %1 port %2 in the lab."_s.arg(host).arg(port));
+                 : failed(u"No server in the lab listens at %1, port %2."_s.arg(host).arg(port));
 }
 
 QJsonObject LabShell::credentials(const QJsonObject &)
@@ -421,7 +421,7 @@ QJsonObject LabShell::addMishap(const QJsonObject &request)
     } else if (Mishaps::names().contains(kind)) {
         m_universe->guests.mishaps.add(Mishaps::names()[kind], request[u"subject"].toString());
     } else {
-        return failed(u"The lab plays these mishaps: %1; none ends them."_s.arg(
+        return failed(u"Unknown fault. Use \"none\" to end all faults, or one of: %1."_s.arg(
             Mishaps::names().keys().join(u", "_s)));
     }
     return {};
@@ -501,7 +501,7 @@ QJsonObject LabShell::setSpeed(const QJsonObject &request)
 {
     const double speed = request[u"factor"_s].toDouble();
     if (!(speed > 0 && speed <= 1000)) {
-        return failed(u"The speed must lie between 0 and 1000."_s);
+        return failed(u"The speed must be between 0 and 1000."_s);
     }
     advance();
     m_speed = speed;
@@ -514,7 +514,7 @@ QJsonObject LabShell::reset(const QJsonObject &request)
     const auto release = PveRelease::named(request[u"release"_s].toString(m_release.name()));
     if (!release) {
         return failed(
-            u"The lab plays these releases: %1."_s.arg(PveRelease::names().join(u", "_s)));
+            u"The lab can simulate these releases: %1."_s.arg(PveRelease::names().join(u", "_s)));
     }
     m_release = *release;
     m_secrets.clear();
