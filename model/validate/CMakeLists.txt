@@ -21,6 +21,7 @@ target_sources(castello_model PRIVATE
     quickfixes.cpp
     routingrules.cpp
     rulecatalogue.cpp
+    ruletable.cpp
     sourcerules.cpp
     typographicquotes.cpp
     validate.cpp
