@@ -136,10 +136,10 @@ build_libgit2() {
 
 build_protobuf() {
     configure -O0 -Dprotobuf_{BUILD_PROTOC_BINARIES,BUILD_TESTS,WITH_ZLIB}=OFF
-    compile libprotobuf
-    cp "$build/libprotobuf.a" "$prefix/lib"
+    compile libprotobuf-lite
+    cp "$build/libprotobuf-lite.a" "$prefix/lib"
     cp -r "$source/src/google" "$prefix/include"
-    describe protobuf -lprotobuf
+    describe protobuf-lite -lprotobuf-lite
 }
 
 # gRPC compiles the parts that it needs.

@@ -51,7 +51,7 @@ struct ScriptedMachine
     ScriptedGrpcServer server;
 };
 
-GrpcReply replyOf(const google::protobuf::Message &message)
+GrpcReply replyOf(const google::protobuf::MessageLite &message)
 {
     return {{QByteArray::fromStdString(message.SerializeAsString())}};
 }
