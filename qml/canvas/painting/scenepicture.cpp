@@ -7,8 +7,45 @@
 #include "qml/theme/theme.h"
 
 #include <QPainter>
+#include <QQuickWindow>
+#include <QSGRenderNode>
 
 namespace castello {
+
+namespace {
+
+/// Paints straight into the software renderer's frame. QQuickPaintedItem would hold a second image
+/// of the canvas's size, and copy it for every frame. That renderer runs in the main thread.
+class DirectPaintNode : public QSGRenderNode
+{
+public:
+    explicit DirectPaintNode(ScenePicture *picture)
+        : m_picture(picture)
+    { }
+
+    void render(const RenderState *state) override
+    {
+        QQuickWindow *window = m_picture->window();
+        auto *painter = static_cast<QPainter *>(window->rendererInterface()->getResource(
+            window, QSGRendererInterface::PainterResource));
+        painter->resetTransform();
+        painter->setClipRegion(*state->clipRegion()); // in the window's coordinates
+        painter->setTransform(matrix()->toTransform());
+        painter->fillRect(rect(), m_picture->fillColor());
+        m_picture->paint(painter);
+    }
+
+    [[nodiscard]] RenderingFlags flags() const override
+    {
+        return BoundedRectRendering | OpaqueRendering;
+    }
+    [[nodiscard]] QRectF rect() const override { return m_picture->boundingRect(); }
+
+private:
+    ScenePicture *m_picture;
+};
+
+} // namespace
 
 ScenePicture::ScenePicture(QQuickItem *parent)
     : QQuickPaintedItem(parent)
@@ -46,6 +83,16 @@ void ScenePicture::setCanvas(CanvasViewModel *canvas)
         }
     });
     Q_EMIT canvasChanged();
+}
+
+QSGNode *ScenePicture::updatePaintNode(QSGNode *old, UpdatePaintNodeData *data)
+{
+    if (window()->rendererInterface()->graphicsApi() != QSGRendererInterface::Software) {
+        return QQuickPaintedItem::updatePaintNode(old, data);
+    }
+    QSGNode *painted = old != nullptr ? old : new DirectPaintNode(this);
+    painted->markDirty(QSGNode::DirtyMaterial);
+    return painted;
 }
 
 /// In steps, so that few frames are drawn for it.

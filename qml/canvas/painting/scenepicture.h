@@ -26,6 +26,9 @@ public:
 Q_SIGNALS:
     void canvasChanged();
 
+protected:
+    QSGNode *updatePaintNode(QSGNode *old, UpdatePaintNodeData *data) override;
+
 private:
     void paintDots(QPainter *painter) const;
     void turnSpinners();
