@@ -60,6 +60,13 @@ void prepareDrawing()
 #endif
 }
 
+void releaseFreeMemory()
+{
+#ifdef __GLIBC__
+    malloc_trim(0);
+#endif
+}
+
 bool isCastleFileName(const QString &word)
 {
     return word.endsWith(".yaml"_L1) || word.endsWith(".yml"_L1);

@@ -19,6 +19,9 @@ void prepareApplication(QCoreApplication &application, const QString &language =
 /// would only copy, and emulated OpenGL is several times slower.
 void prepareDrawing();
 
+/// Returns the memory that the start needed only briefly to the system, where that is possible.
+void releaseFreeMemory();
+
 /// Whether a word on the command line can name a castle: it ends in `.yaml` or `.yml`.
 [[nodiscard]] bool isCastleFileName(const QString &word);
 

@@ -16,6 +16,10 @@ struct Workspace
     Workspace()
     {
         QObject::connect(&session, &DocumentSession::replaced, &selection, &Selection::clear);
+        const auto followTarget
+            = [this] { session.allowExampleValues(access.place() == Place::Lab); };
+        QObject::connect(&access, &SiteAccess::placeChanged, &session, followTarget);
+        followTarget();
     }
 
     DocumentSession session;

@@ -17,6 +17,10 @@
         <source>Castle</source>
         <translation type="unfinished"></translation>
     </message>
+    <message>
+        <source>Tab: next item  ·  Enter: edit  ·  F6: next panel</source>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
     <name>CanvasWorld</name>
@@ -614,6 +618,10 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
         <source>Checking the cluster…</source>
         <translation type="unfinished"></translation>
     </message>
+    <message>
+        <source>The cluster is being destroyed, so its machines stop responding.</source>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
     <name>castello::ChannelSocket</name>
@@ -784,6 +792,25 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
     </message>
     <message>
         <source>What Deploy will do</source>
+        <translation type="unfinished"></translation>
+    </message>
+</context>
+<context>
+    <name>castello::DeployedFields</name>
+    <message>
+        <source>was not set</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>was %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>was different</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Revert %1</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -1309,10 +1336,6 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>The drill&apos;s report follows when everything is up again.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>Start the failure drill</source>
         <translation type="unfinished"></translation>
     </message>
@@ -1338,6 +1361,18 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
     </message>
     <message>
         <source>Report of the failure drill</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The lab repairs the failure by itself. The report follows when everything is up again.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Cause that Health showed: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Remedy that Health showed: %1</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -1567,6 +1602,14 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
         <source>overrides the value %1 inherited from %2</source>
         <translation type="unfinished"></translation>
     </message>
+    <message>
+        <source>Revert</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Revert %1 to its deployed value</source>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
     <name>castello::FileCommands</name>
@@ -1774,11 +1817,11 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
         </translation>
     </message>
     <message>
-        <source>Edits since the last deploy</source>
+        <source>Other files of this item</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Other files of this item</source>
+        <source>All edits since the last deploy</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -3341,6 +3384,10 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
     </message>
     <message>
         <source>Removes %1 from the castle; can be undone</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>A placeholder image runs until the site&apos;s first image is published.</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -5215,23 +5262,27 @@ Click to add it, or drag it onto the canvas.</source>
         <source>Certificates</source>
         <translation type="unfinished"></translation>
     </message>
-    <message numerus="yes">
-        <source>The “All items” view lists %n more problem(s).</source>
-        <translation>
-            <numerusform>The “All items” view lists %n more problem.</numerusform>
-            <numerusform>The “All items” view lists %n more problems.</numerusform>
-        </translation>
-    </message>
     <message>
         <source>This action is not available now</source>
         <translation type="unfinished"></translation>
     </message>
     <message numerus="yes">
-        <source>is the cause of %n other problem(s)</source>
+        <source>The “All items” view lists %n more.</source>
         <translation>
-            <numerusform>is the cause of %n other problem</numerusform>
-            <numerusform>is the cause of %n other problems</numerusform>
+            <numerusform>The “All items” view lists %n more.</numerusform>
+            <numerusform>The “All items” view lists %n more.</numerusform>
         </translation>
+    </message>
+    <message numerus="yes">
+        <source>affects %n other item(s)</source>
+        <translation>
+            <numerusform>affects %n other item</numerusform>
+            <numerusform>affects %n other items</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Affected</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -6184,10 +6235,6 @@ Runs after: %2</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>In lab time, which runs %1 times faster than real time</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>The last run of %1 did not finish</source>
         <translation type="unfinished"></translation>
     </message>
@@ -6224,11 +6271,6 @@ Runs after: %2</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>%1 · lab time, %2× faster</source>
-        <comment>steps and times · how fast the lab goes</comment>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>Stops the run within a second; you can resume it later</source>
         <translation type="unfinished"></translation>
     </message>
@@ -6250,6 +6292,10 @@ Runs after: %2</source>
     </message>
     <message>
         <source>Verifying the result…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 · the steps show lab time, which runs %2× faster</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -6903,6 +6949,42 @@ The key is added to ~/.ssh/known_hosts, and Flux will trust it too.</source>
     </message>
 </context>
 <context>
+    <name>castello::SidebarRail</name>
+    <message>
+        <source>Closed sidebar</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Find</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Opens the palette and its search</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Opens the palette at “%1”</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Outline</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Lists the items of the castle</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 of %2</source>
+        <comment>steps that are ready</comment>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Set up</source>
+        <translation type="unfinished"></translation>
+    </message>
+</context>
+<context>
     <name>castello::SiteAccess</name>
     <message>
         <source>The castle has no provider yet: connect to %1, in the Castle menu.</source>
@@ -7071,6 +7153,10 @@ The key is added to ~/.ssh/known_hosts, and Flux will trust it too.</source>
     </message>
     <message>
         <source>A cluster may run on %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>run paused</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -16652,10 +16738,6 @@ The key is added to ~/.ssh/known_hosts, and Flux will trust it too.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Tab indents. To leave the editor, press Escape, then Tab.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>reason</source>
         <comment>reason of a change in the plan</comment>
         <translation type="unfinished"></translation>
@@ -18188,18 +18270,6 @@ The key is added to ~/.ssh/known_hosts, and Flux will trust it too.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Failure drill: %1 is without power for %2</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Failure drill: %1 crashes and stays off for %2</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Failure drill: the system disk of %1 is full for %2</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>Failure drill: etcd is lost on every control plane, and recovered from a snapshot</source>
         <translation type="unfinished"></translation>
     </message>
@@ -19181,13 +19251,6 @@ The key is added to ~/.ssh/known_hosts, and Flux will trust it too.</source>
         <source>The PVC has a backup, but is not yet in the list of volumes that a redeploy restores.</source>
         <translation type="unfinished"></translation>
     </message>
-    <message numerus="yes">
-        <source>%n node(s) will be deleted</source>
-        <translation>
-            <numerusform>%n node will be deleted</numerusform>
-            <numerusform>%n nodes will be deleted</numerusform>
-        </translation>
-    </message>
     <message>
         <source>No service stays reachable</source>
         <translation type="unfinished"></translation>
@@ -19313,6 +19376,102 @@ The key is added to ~/.ssh/known_hosts, and Flux will trust it too.</source>
     </message>
     <message>
         <source>%1, quorum</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>Flux reconciles %n Kustomization(s)</source>
+        <translation>
+            <numerusform>Flux reconciles %n Kustomization</numerusform>
+            <numerusform>Flux reconciles %n Kustomizations</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Apps</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Charts</source>
+        <comment>Helm</comment>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Metrics</source>
+        <comment>palette</comment>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 of %2 failed</source>
+        <comment>machines of a group</comment>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Longhorn disk: %L1 % used</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Failure drill: power cut on %1, for %2 of lab time</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Failure drill: crash of %1, for %2 of lab time</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Failure drill: full system disk on %1, for %2 of lab time</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>No values are set, so the chart uses its defaults.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Values that are set: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 applies. Tab indents; to leave the editor, press Escape, then Tab.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source># For example:</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The lab does not create the volumes of Helm charts: %1.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>power,outage,crash</source>
+        <comment>search words</comment>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Bring the machines that are down back online, or mark them as out of service. A pod with a ReadWriteOnce volume does not move by itself.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>None; %n node(s) will be deleted</source>
+        <translation>
+            <numerusform>None; %n node will be deleted</numerusform>
+            <numerusform>None; %n nodes will be deleted</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>No backup yet: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Add a machine to %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>changed,changed files,changes,diff,yaml,generated</source>
+        <comment>search words</comment>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>remove</source>
+        <comment>search words</comment>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -19860,6 +20019,14 @@ The key is added to ~/.ssh/known_hosts, and Flux will trust it too.</source>
     </message>
     <message>
         <source>Main work area</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Close the sidebar</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Show the canvas</source>
         <translation type="unfinished"></translation>
     </message>
 </context>

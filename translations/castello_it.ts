@@ -17,6 +17,10 @@
         <source>Castle</source>
         <translation>Castello</translation>
     </message>
+    <message>
+        <source>Tab: next item  ·  Enter: edit  ·  F6: next panel</source>
+        <translation>Tab: elemento successivo  ·  Invio: modifica  ·  F6: pannello successivo</translation>
+    </message>
 </context>
 <context>
     <name>CanvasWorld</name>
@@ -616,6 +620,10 @@ Non invia a nessuno informazioni su di te. Licenza: Apache 2.0.</translation>
         <source>Checking the cluster…</source>
         <translation>Verifica del cluster…</translation>
     </message>
+    <message>
+        <source>The cluster is being destroyed, so its machines stop responding.</source>
+        <translation>Il cluster è in fase di distruzione, quindi le sue macchine smettono di rispondere.</translation>
+    </message>
 </context>
 <context>
     <name>castello::ChannelSocket</name>
@@ -787,6 +795,25 @@ Non invia a nessuno informazioni su di te. Licenza: Apache 2.0.</translation>
     <message>
         <source>What Deploy will do</source>
         <translation>Che cosa farà il deploy</translation>
+    </message>
+</context>
+<context>
+    <name>castello::DeployedFields</name>
+    <message>
+        <source>was not set</source>
+        <translation>non era impostato</translation>
+    </message>
+    <message>
+        <source>was %1</source>
+        <translation>era %1</translation>
+    </message>
+    <message>
+        <source>was different</source>
+        <translation>era diverso</translation>
+    </message>
+    <message>
+        <source>Revert %1</source>
+        <translation>Ripristina %1</translation>
     </message>
 </context>
 <context>
@@ -1311,10 +1338,6 @@ Non invia a nessuno informazioni su di te. Licenza: Apache 2.0.</translation>
         <translation>Il lab simula un guasto e dopo un po&apos; lo ripara. L&apos;hardware reale non viene toccato.</translation>
     </message>
     <message>
-        <source>The drill&apos;s report follows when everything is up again.</source>
-        <translation>Il rapporto dell&apos;esercitazione arriva quando tutto è di nuovo attivo.</translation>
-    </message>
-    <message>
         <source>Start the failure drill</source>
         <translation>Avvia l&apos;esercitazione</translation>
     </message>
@@ -1341,6 +1364,18 @@ Non invia a nessuno informazioni su di te. Licenza: Apache 2.0.</translation>
     <message>
         <source>Report of the failure drill</source>
         <translation>Rapporto dell&apos;esercitazione</translation>
+    </message>
+    <message>
+        <source>The lab repairs the failure by itself. The report follows when everything is up again.</source>
+        <translation>Il lab ripara il guasto da solo. Il rapporto arriva quando tutto è di nuovo attivo.</translation>
+    </message>
+    <message>
+        <source>Cause that Health showed: %1</source>
+        <translation>Causa mostrata in Stato: %1</translation>
+    </message>
+    <message>
+        <source>Remedy that Health showed: %1</source>
+        <translation>Rimedio mostrato in Stato: %1</translation>
     </message>
 </context>
 <context>
@@ -1569,6 +1604,14 @@ Non invia a nessuno informazioni su di te. Licenza: Apache 2.0.</translation>
         <source>overrides the value %1 inherited from %2</source>
         <translation>sostituisce il valore %1 ereditato da %2</translation>
     </message>
+    <message>
+        <source>Revert</source>
+        <translation>Ripristina</translation>
+    </message>
+    <message>
+        <source>Revert %1 to its deployed value</source>
+        <translation>Riporta %1 al valore dell&apos;ultimo deploy</translation>
+    </message>
 </context>
 <context>
     <name>castello::FileCommands</name>
@@ -1776,12 +1819,12 @@ Non invia a nessuno informazioni su di te. Licenza: Apache 2.0.</translation>
         </translation>
     </message>
     <message>
-        <source>Edits since the last deploy</source>
-        <translation>Modifiche dall&apos;ultimo deploy</translation>
-    </message>
-    <message>
         <source>Other files of this item</source>
         <translation>Altri file dell&apos;elemento</translation>
+    </message>
+    <message>
+        <source>All edits since the last deploy</source>
+        <translation>Tutte le modifiche dall&apos;ultimo deploy</translation>
     </message>
 </context>
 <context>
@@ -3346,6 +3389,10 @@ Non invia a nessuno informazioni su di te. Licenza: Apache 2.0.</translation>
     <message>
         <source>Removes %1 from the castle; can be undone</source>
         <translation>Rimuove %1 dal castello; si può annullare</translation>
+    </message>
+    <message>
+        <source>A placeholder image runs until the site&apos;s first image is published.</source>
+        <translation>Finché non viene pubblicata la prima immagine del sito, viene eseguita un&apos;immagine segnaposto.</translation>
     </message>
 </context>
 <context>
@@ -5221,23 +5268,27 @@ Fai clic per aggiungerlo, o trascinalo sul canvas.</translation>
         <source>Certificates</source>
         <translation>Certificati</translation>
     </message>
-    <message numerus="yes">
-        <source>The “All items” view lists %n more problem(s).</source>
-        <translation>
-            <numerusform>La vista «Tutte le voci» elenca %n problema in più.</numerusform>
-            <numerusform>La vista «Tutte le voci» elenca %n problemi in più.</numerusform>
-        </translation>
-    </message>
     <message>
         <source>This action is not available now</source>
         <translation>Questa azione ora non è disponibile</translation>
     </message>
     <message numerus="yes">
-        <source>is the cause of %n other problem(s)</source>
+        <source>The “All items” view lists %n more.</source>
         <translation>
-            <numerusform>è la causa di %n altro problema</numerusform>
-            <numerusform>è la causa di altri %n problemi</numerusform>
+            <numerusform>La vista “Tutte le voci” ne elenca %n altra.</numerusform>
+            <numerusform>La vista “Tutte le voci” ne elenca altre %n.</numerusform>
         </translation>
+    </message>
+    <message numerus="yes">
+        <source>affects %n other item(s)</source>
+        <translation>
+            <numerusform>coinvolge %n altro elemento</numerusform>
+            <numerusform>coinvolge altri %n elementi</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Affected</source>
+        <translation>Coinvolti</translation>
     </message>
 </context>
 <context>
@@ -6191,10 +6242,6 @@ Viene eseguito dopo: %2</translation>
         <translation>%1 · %2</translation>
     </message>
     <message>
-        <source>In lab time, which runs %1 times faster than real time</source>
-        <translation>Nel tempo del lab, che scorre %1 volte più veloce del reale</translation>
-    </message>
-    <message>
         <source>The last run of %1 did not finish</source>
         <translation>L&apos;ultima esecuzione di %1 non è stata completata</translation>
     </message>
@@ -6231,11 +6278,6 @@ Viene eseguito dopo: %2</translation>
         <translation>Sospensione: completamento dei passi in corso…</translation>
     </message>
     <message>
-        <source>%1 · lab time, %2× faster</source>
-        <comment>steps and times · how fast the lab goes</comment>
-        <translation>%1 · tempo del lab, %2× più veloce</translation>
-    </message>
-    <message>
         <source>Stops the run within a second; you can resume it later</source>
         <translation>Interrompe l&apos;esecuzione entro un secondo; puoi riprenderla in seguito</translation>
     </message>
@@ -6258,6 +6300,10 @@ Viene eseguito dopo: %2</translation>
     <message>
         <source>Verifying the result…</source>
         <translation>Verifica del risultato…</translation>
+    </message>
+    <message>
+        <source>%1 · the steps show lab time, which runs %2× faster</source>
+        <translation>%1 · i passi mostrano il tempo del lab, %2× più veloce</translation>
     </message>
 </context>
 <context>
@@ -6914,6 +6960,42 @@ La chiave viene aggiunta a ~/.ssh/known_hosts e sarà attendibile anche per Flux
     </message>
 </context>
 <context>
+    <name>castello::SidebarRail</name>
+    <message>
+        <source>Closed sidebar</source>
+        <translation>Barra laterale chiusa</translation>
+    </message>
+    <message>
+        <source>Find</source>
+        <translation>Cerca</translation>
+    </message>
+    <message>
+        <source>Opens the palette and its search</source>
+        <translation>Apre la tavolozza e la sua ricerca</translation>
+    </message>
+    <message>
+        <source>Opens the palette at “%1”</source>
+        <translation>Apre la tavolozza su “%1”</translation>
+    </message>
+    <message>
+        <source>Outline</source>
+        <translation>Struttura</translation>
+    </message>
+    <message>
+        <source>Lists the items of the castle</source>
+        <translation>Elenca gli elementi del castello</translation>
+    </message>
+    <message>
+        <source>%1 of %2</source>
+        <comment>steps that are ready</comment>
+        <translation>%1 su %2</translation>
+    </message>
+    <message>
+        <source>Set up</source>
+        <translation>Configura</translation>
+    </message>
+</context>
+<context>
     <name>castello::SiteAccess</name>
     <message>
         <source>The castle has no provider yet: connect to %1, in the Castle menu.</source>
@@ -7083,6 +7165,10 @@ La chiave viene aggiunta a ~/.ssh/known_hosts e sarà attendibile anche per Flux
     <message>
         <source>A cluster may run on %1</source>
         <translation>Forse distribuito su %1</translation>
+    </message>
+    <message>
+        <source>run paused</source>
+        <translation>esecuzione in pausa</translation>
     </message>
 </context>
 <context>
@@ -16666,10 +16752,6 @@ La chiave viene aggiunta a ~/.ssh/known_hosts e sarà attendibile anche per Flux
         <translation>Le modifiche si applicano a tutti gli elementi selezionati.</translation>
     </message>
     <message>
-        <source>Tab indents. To leave the editor, press Escape, then Tab.</source>
-        <translation>Tab indenta il testo. Per uscire dall&apos;editor premi Esc, poi Tab.</translation>
-    </message>
-    <message>
         <source>reason</source>
         <comment>reason of a change in the plan</comment>
         <translation>motivo</translation>
@@ -18202,18 +18284,6 @@ La chiave viene aggiunta a ~/.ssh/known_hosts e sarà attendibile anche per Flux
         <translation>l&apos;applicazione non è stata disponibile per %1</translation>
     </message>
     <message>
-        <source>Failure drill: %1 is without power for %2</source>
-        <translation>Esercitazione: %1 senza corrente per %2</translation>
-    </message>
-    <message>
-        <source>Failure drill: %1 crashes and stays off for %2</source>
-        <translation>Esercitazione: %1 va in crash e resta spenta per %2</translation>
-    </message>
-    <message>
-        <source>Failure drill: the system disk of %1 is full for %2</source>
-        <translation>Esercitazione: il disco di sistema di %1 è pieno per %2</translation>
-    </message>
-    <message>
         <source>Failure drill: etcd is lost on every control plane, and recovered from a snapshot</source>
         <translation>Esercitazione: etcd va perso su tutti i control plane e viene ripristinato da uno snapshot</translation>
     </message>
@@ -19195,13 +19265,6 @@ La chiave viene aggiunta a ~/.ssh/known_hosts e sarà attendibile anche per Flux
         <source>The PVC has a backup, but is not yet in the list of volumes that a redeploy restores.</source>
         <translation>Il PVC ha un backup, ma non è ancora nell’elenco dei volumi che un nuovo deploy ripristina.</translation>
     </message>
-    <message numerus="yes">
-        <source>%n node(s) will be deleted</source>
-        <translation>
-            <numerusform>%n nodo verrà eliminato</numerusform>
-            <numerusform>%n nodi verranno eliminati</numerusform>
-        </translation>
-    </message>
     <message>
         <source>No service stays reachable</source>
         <translation>Nessun servizio resta raggiungibile</translation>
@@ -19328,6 +19391,102 @@ La chiave viene aggiunta a ~/.ssh/known_hosts e sarà attendibile anche per Flux
     <message>
         <source>%1, quorum</source>
         <translation>%1, quorum</translation>
+    </message>
+    <message numerus="yes">
+        <source>Flux reconciles %n Kustomization(s)</source>
+        <translation>
+            <numerusform>Flux riconcilia %n Kustomization</numerusform>
+            <numerusform>Flux riconcilia %n Kustomization</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Apps</source>
+        <translation>App</translation>
+    </message>
+    <message>
+        <source>Charts</source>
+        <comment>Helm</comment>
+        <translation>Chart</translation>
+    </message>
+    <message>
+        <source>Metrics</source>
+        <comment>palette</comment>
+        <translation>Metriche</translation>
+    </message>
+    <message>
+        <source>%1 of %2 failed</source>
+        <comment>machines of a group</comment>
+        <translation>%1 su %2 in errore</translation>
+    </message>
+    <message>
+        <source>Longhorn disk: %L1 % used</source>
+        <translation>Disco Longhorn: %L1 % in uso</translation>
+    </message>
+    <message>
+        <source>Failure drill: power cut on %1, for %2 of lab time</source>
+        <translation>Esercitazione: %1 senza corrente, per %2 di tempo del lab</translation>
+    </message>
+    <message>
+        <source>Failure drill: crash of %1, for %2 of lab time</source>
+        <translation>Esercitazione: crash di %1, per %2 di tempo del lab</translation>
+    </message>
+    <message>
+        <source>Failure drill: full system disk on %1, for %2 of lab time</source>
+        <translation>Esercitazione: disco di sistema pieno su %1, per %2 di tempo del lab</translation>
+    </message>
+    <message>
+        <source>No values are set, so the chart uses its defaults.</source>
+        <translation>Nessun valore è impostato, quindi il chart usa quelli predefiniti.</translation>
+    </message>
+    <message>
+        <source>Values that are set: %1</source>
+        <translation>Valori impostati: %1</translation>
+    </message>
+    <message>
+        <source>%1 applies. Tab indents; to leave the editor, press Escape, then Tab.</source>
+        <translation>%1 applica. Tab indenta; per uscire dall&apos;editor premi Esc, poi Tab.</translation>
+    </message>
+    <message>
+        <source># For example:</source>
+        <translation># Per esempio:</translation>
+    </message>
+    <message>
+        <source>The lab does not create the volumes of Helm charts: %1.</source>
+        <translation>Il lab non crea i volumi dei chart Helm: %1.</translation>
+    </message>
+    <message>
+        <source>power,outage,crash</source>
+        <comment>search words</comment>
+        <translation>corrente,blackout,guasto,crash</translation>
+    </message>
+    <message>
+        <source>Bring the machines that are down back online, or mark them as out of service. A pod with a ReadWriteOnce volume does not move by itself.</source>
+        <translation>Riattiva le macchine ferme, oppure segnale come fuori servizio. Un pod con un volume ReadWriteOnce non si sposta da solo.</translation>
+    </message>
+    <message numerus="yes">
+        <source>None; %n node(s) will be deleted</source>
+        <translation>
+            <numerusform>Nessuno; %n nodo verrà eliminato</numerusform>
+            <numerusform>Nessuno; %n nodi verranno eliminati</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>No backup yet: %1</source>
+        <translation>Ancora senza backup: %1</translation>
+    </message>
+    <message>
+        <source>Add a machine to %1</source>
+        <translation>Aggiungi una macchina a %1</translation>
+    </message>
+    <message>
+        <source>changed,changed files,changes,diff,yaml,generated</source>
+        <comment>search words</comment>
+        <translation>modifiche,modificati,file modificati,differenze,diff,yaml,generati</translation>
+    </message>
+    <message>
+        <source>remove</source>
+        <comment>search words</comment>
+        <translation>rimuovi</translation>
     </message>
 </context>
 <context>
@@ -19875,6 +20034,14 @@ La chiave viene aggiunta a ~/.ssh/known_hosts e sarà attendibile anche per Flux
     <message>
         <source>Main work area</source>
         <translation>Area di lavoro principale</translation>
+    </message>
+    <message>
+        <source>Close the sidebar</source>
+        <translation>Chiudi la barra laterale</translation>
+    </message>
+    <message>
+        <source>Show the canvas</source>
+        <translation>Mostra il canvas</translation>
     </message>
 </context>
 <context>

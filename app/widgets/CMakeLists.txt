@@ -6,6 +6,7 @@ target_sources(castello_window PRIVATE
     codelayout.cpp
     confirmation.cpp
     emptypage.cpp
+    flowlayout.cpp
     focus.cpp
     formdialog.cpp
     lazypanel.cpp
@@ -17,6 +18,7 @@ target_sources(castello_window PRIVATE
     paneltabs.cpp
     parts.cpp
     segments.cpp
+    sentence.cpp
     spokenlabel.cpp
     style/appstyle.cpp
     style/icons.cpp

@@ -79,8 +79,8 @@ bool focusInto(QWidget *area)
     QWidget *taker = content != takers.cend()  ? *content
         : takers.contains(area->focusWidget()) ? area->focusWidget()
                                                : takers.first();
-
-    taker->setFocus(Qt::TabFocusReason);
+    // Entered by Tab, the canvas would focus its first button, which removes a machine.
+    taker->setFocus(taker->inherits("QQuickWidget") ? Qt::OtherFocusReason : Qt::TabFocusReason);
     return true;
 }
 
@@ -100,7 +100,8 @@ void turnPage(QStackedLayout *pages, int index)
 
 void setShown(QWidget *part, bool isShown, QWidget *heir)
 {
-    if (!isShown && part->hasFocus()) {
+    const QWidget *focus = part->window()->focusWidget(); // also while a dialog is open
+    if (!isShown && (part == focus || part->isAncestorOf(focus))) {
         heir->setFocus();
     }
     part->setVisible(isShown);

@@ -131,7 +131,13 @@ void FormDialog::open()
 {
     const int wide = std::max(minimumWidth(), layout()->totalMinimumSize().width());
     resize(wide, layout()->totalHeightForWidth(wide));
-    chainTab(m_error, m_inputs + QList<QWidget *> {m_buttons});
+    QList<QWidget *> order = m_inputs;
+    for (int i = 0; i < m_buttons->layout()->count(); ++i) { // the platform decides their order
+        if (QWidget *button = m_buttons->layout()->itemAt(i)->widget()) {
+            order.append(button);
+        }
+    }
+    chainTab(m_error, order);
     if (!m_inputs.isEmpty()) {
         m_inputs.first()->setFocus();
     }

@@ -176,20 +176,28 @@ QIcon itemTile(const QString &glyph)
         {Sky, u"loadbalancer ingress certificate gateway lock"_s},
         {Violet, u"flux repository"_s},
         {Teal, u"storage backups"_s},
-        {Pink, u"app page chart monitoring"_s},
+        {Pink, u"app page chart"_s},
         {Orange, u"host cloud zone"_s},
-        {Amber, u"metrics alerts note frame"_s},
+        {Amber, u"metrics monitoring alerts note frame"_s},
     };
     const auto found = std::ranges::find_if(
         glyphs, [&glyph](const QString &names) { return names.split(u' ').contains(glyph); });
     return tileIcon(glyph, DiagramColors::tile(found == glyphs.cend() ? Slate : found.key()));
 }
 
+QString itemIcon(const Castle &castle, const QString &path)
+{
+    const ItemKind kind = itemKindAt(path).value_or(ItemKind::Castle);
+    if (kind == ItemKind::App && !castle.apps.value(keyOf(path)).follow.isEmpty()) {
+        return u"page"_s;
+    }
+    const Group *group = castle.findGroup(keyOf(path));
+    return itemIcon(kind, group != nullptr ? group->role : MachineRole::Worker);
+}
+
 QIcon itemTile(const Castle &castle, const QString &path)
 {
-    const Group *group = castle.findGroup(keyOf(path));
-    return itemTile(itemIcon(itemKindAt(path).value_or(ItemKind::Castle),
-        group != nullptr ? group->role : MachineRole::Worker));
+    return itemTile(itemIcon(castle, path));
 }
 
 } // namespace castello

@@ -20,6 +20,8 @@ namespace castello {
 
 /// The name of its glyph (app/widgets/style/icons.h). `role` counts for groups and machines only.
 [[nodiscard]] QString itemIcon(ItemKind kind, MachineRole role = MachineRole::Worker);
+/// The same for the item at a path.
+[[nodiscard]] QString itemIcon(const Castle &castle, const QString &path);
 
 /// The same sign as on the canvas.
 void paintState(QPainter &painter, const QRectF &square, ItemState state);

@@ -41,7 +41,7 @@ QByteArray PanelLayout::save() const
     for (const auto &[name, size] : sizes.asKeyValueRange()) {
         pixels[name] = size;
     }
-    return QJsonDocument({{u"sidebar"_s, hasSidebar},
+    return QJsonDocument({{u"sidebar"_s, hasSidebar ? QJsonValue(*hasSidebar) : QJsonValue()},
                              {u"outline"_s, showsOutline},
                              {u"inspector"_s, hasInspector},
                              {u"sizes"_s, pixels}})
@@ -54,8 +54,10 @@ PanelLayout PanelLayout::restore(const QByteArray &saved)
     if (!json.isObject()) {
         return saved.isEmpty() ? PanelLayout() : fromDockLayout(saved);
     }
-    PanelLayout layout {
-        json[u"sidebar"].toBool(true), json[u"outline"].toBool(), json[u"inspector"].toBool(true)};
+    PanelLayout layout {{}, json[u"outline"].toBool(), json[u"inspector"].toBool(true)};
+    if (json[u"sidebar"].isBool()) {
+        layout.hasSidebar = json[u"sidebar"].toBool();
+    }
     for (const QString &name : json[u"sizes"].toObject().keys()) {
         layout.sizes[name] = std::clamp(json[u"sizes"][name].toInt(), 0, 4096);
     }

@@ -5,12 +5,14 @@
 #include <QByteArray>
 #include <QMap>
 
+#include <optional>
+
 namespace castello {
 
 /// The user's changes to the size and visibility of the panels, which are kept between starts.
 struct PanelLayout
 {
-    bool hasSidebar = true;
+    std::optional<bool> hasSidebar {}; ///< nothing = it is open unless the window is narrow
     bool showsOutline = false; ///< in the sidebar, instead of the palette
     bool hasInspector = true;
     QMap<QString, int> sizes {}; ///< in pixels, of the panels whose divider was dragged

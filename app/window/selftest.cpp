@@ -11,6 +11,7 @@
 #include "app/window/mainwindow.h"
 #include "app/window/workbench.h"
 #include "model/base/text.h"
+#include "model/edit/newcastle.h"
 #include "model/plan/planner.h"
 
 #include <QApplication>
@@ -78,7 +79,13 @@ void makeEveryQmlFile(MainWindow *window)
     drawing->reveal(hostPath(window->workspace()->session.castle().hosts().first()));
     letEventsPass();
     const auto *canvas = window->findChild<QQuickWidget *>();
-    const QSet<QString> made = typesIn(canvas->rootObject());
+    QSet<QString> made = typesIn(canvas->rootObject());
+    DocumentSession &session = window->workspace()->session;
+    const QByteArray sample = session.text();
+    session.start(newCastleText(u"empty"_s)); // the empty canvas has items of its own
+    letEventsPass();
+    made.unite(typesIn(canvas->rootObject()));
+    session.start(sample);
     QDirIterator files(
         u":/qt/qml/Castello"_s, {u"*.qml"_s}, QDir::Files, QDirIterator::Subdirectories);
     while (files.hasNext()) {

@@ -125,7 +125,7 @@ void StatusLine::showWorld()
         state = tr("planning…");
         break;
     case Activity::Running:
-        state = tr("run in progress…");
+        state = m_workspace->run.isPaused() ? tr("run paused") : tr("run in progress…");
         break;
     case Activity::Cancelling:
         state = tr("stopping…");
@@ -181,7 +181,8 @@ void StatusLine::showHealth()
     m_health->setIcon(healthIcon(state));
     m_health->setToolTip(monitor.summary());
     m_health->setAccessibleDescription(monitor.summary());
-    setShown(m_health, hasFailed || monitor.phase() == CastleMonitor::Phase::Watching, m_problems);
+    const bool isKnown = hasFailed || monitor.phase() == CastleMonitor::Phase::Watching;
+    setShown(m_health, isKnown && !monitor.isDestroying(), m_problems);
 }
 
 void StatusLine::showProblems()

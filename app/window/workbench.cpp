@@ -6,6 +6,7 @@
 #include "app/panels/preview/previewpanel.h"
 #include "app/panels/setup/setuppage.h"
 #include "app/run/setupstatus.h"
+#include "app/startup.h"
 #include "app/widgets/focus.h"
 #include "app/widgets/lazypanel.h"
 #include "app/widgets/paneltabs.h"
@@ -17,10 +18,17 @@
 #include <QResizeEvent>
 #include <QSplitter>
 #include <QStackedWidget>
+#include <QTimer>
 
 namespace castello {
 
 using namespace Qt::StringLiterals;
+
+namespace {
+
+constexpr int kNarrowWindow = 1400; ///< below this width, the sidebar starts closed
+
+} // namespace
 
 Workbench::Workbench(Workspace *workspace, ActionRegistry *actions, QWidget *parent)
     : QWidget(parent)
@@ -39,6 +47,7 @@ Workbench::Workbench(Workspace *workspace, ActionRegistry *actions, QWidget *par
     setObjectName(u"workbench"_s);
     setAccessibleName(tr("Main work area"));
     addDesignPanels();
+    addRail();
     addPages();
     addOperatePanels();
     addActivityPanels();
@@ -91,7 +100,8 @@ void Workbench::assemble()
     for (const PanelTabs *tabs : {m_sidebar, m_monitors, m_activity}) {
         connect(tabs, &PanelTabs::currentChanged, this, &Workbench::arranged);
     }
-    setLayout(newColumn({m_columns}));
+    setTabRank(m_rail, 1);
+    setLayout(newRow({m_rail, {m_columns, 1}}, 0));
 }
 
 void Workbench::settle()
@@ -102,10 +112,12 @@ void Workbench::settle()
     for (LazyPanel *panel : std::as_const(m_panels)) {
         panel->setHeld(false);
     }
+    m_rail->setHeld(false);
     QWidget *summary = newSetupSummary(m_setup, m_actions->action(u"castle.setup"_s));
     m_sidebar->layout()->addWidget(summary);
     summary->show();
     Q_EMIT settled();
+    QTimer::singleShot(std::chrono::seconds(1), this, &releaseFreeMemory); // after they are drawn
 }
 
 QWidget *Workbench::center() const
@@ -132,9 +144,11 @@ void Workbench::arrange()
     const bool wasFitted = m_canvas->viewModel()->viewport()->isFitted();
     const bool hasMonitors = m_mode == Mode::Operate && m_hasMonitors && !m_hasActivity;
     m_pages->setCurrentIndex(m_mode == Mode::Code ? 1 : m_mode == Mode::Setup ? 2 : 0);
+    m_maximise->setText(m_maximise->isChecked() ? tr("Show the canvas") : tr("Maximise"));
     m_pages->setHidden(hasMonitors && m_maximise->isChecked());
     const QList<std::pair<QWidget *, bool>> parts {
-        {m_sidebar, m_mode == Mode::Design && m_layout.hasSidebar},
+        {m_rail, m_mode == Mode::Design && !hasSidebar()},
+        {m_sidebar, m_mode == Mode::Design && hasSidebar()},
         {m_panels[u"inspector"_s], m_mode == Mode::Design && m_layout.hasInspector},
         {m_panels[u"health"_s], m_mode == Mode::Operate},
         {m_monitors, hasMonitors},
@@ -146,11 +160,17 @@ void Workbench::arrange()
         }
         part->setVisible(isWanted);
     }
+    layout()->activate();
     shareSpace();
     if (wasFitted && m_canvas->size() != before) {
         m_canvas->viewModel()->zoomToFit();
     }
     Q_EMIT arranged();
+}
+
+bool Workbench::hasSidebar() const
+{
+    return m_layout.hasSidebar.value_or(window()->width() >= kNarrowWindow);
 }
 
 void Workbench::shareSpace()
@@ -164,11 +184,12 @@ void Workbench::shareSpace()
             whole - std::reduce(others.begin(), others.end())
                 - int(others.size() - others.count(0)));
     };
-    const int sidebar = sizeOf(m_sidebar, width() < 1400 ? 196 : 216);
-    const int inspector = sizeOf(m_panels[u"inspector"_s], std::clamp(width() / 4, 320, 414));
+    const int sidebar = sizeOf(m_sidebar, width() < 1600 ? 196 : 216);
+    const int inspector = sizeOf(m_panels[u"inspector"_s], std::clamp(width() * 2 / 9, 320, 414));
     const int health = sizeOf(m_panels[u"health"_s], std::clamp(width() / 3, 380, 630));
-    m_columns->setSizes({sidebar, rest(width(), {sidebar, inspector, health}), inspector, health});
-    const int monitors = sizeOf(m_monitors, std::max(220, height() * 3 / 10));
+    m_columns->setSizes(
+        {sidebar, rest(m_columns->width(), {sidebar, inspector, health}), inspector, health});
+    const int monitors = sizeOf(m_monitors, std::max(220, height() * 27 / 100));
     const int activity = sizeOf(m_activity, std::max(240, height() / 3));
     m_rows->setSizes({rest(height(), {monitors, activity}), monitors, activity});
 }
@@ -176,6 +197,9 @@ void Workbench::shareSpace()
 void Workbench::resizeEvent(QResizeEvent *event)
 {
     QWidget::resizeEvent(event);
+    if (m_mode == Mode::Design && m_sidebar->isHidden() == hasSidebar()) {
+        arrange();
+    }
     shareSpace();
     if (m_isSettled && m_canvas->viewModel()->viewport()->isFitted()) {
         m_canvas->viewModel()->zoomToFit();
@@ -225,7 +249,11 @@ void Workbench::reveal(const QString &id)
         }
     } else {
         setMode(Mode::Design);
-        (id == u"inspector" ? m_layout.hasInspector : m_layout.hasSidebar) = true;
+        if (id == u"inspector") {
+            m_layout.hasInspector = true;
+        } else {
+            m_layout.hasSidebar = true;
+        }
     }
     if (auto *tabs = qobject_cast<PanelTabs *>(panel->parentWidget())) {
         tabs->setCurrent(panel);
@@ -269,6 +297,7 @@ void Workbench::toggleActivity()
 QList<QWidget *> Workbench::areas() const
 {
     QList<QWidget *> areas {m_pages,
+        m_rail,
         m_sidebar->current(),
         m_panels[u"inspector"_s],
         m_panels[u"health"_s],

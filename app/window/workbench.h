@@ -78,6 +78,7 @@ private:
         const std::function<QWidget *()> &make,
         PanelTabs *tabs = nullptr);
     void addDesignPanels();
+    void addRail();
     void addPages();
     void addOperatePanels();
     void addActivityPanels();
@@ -87,6 +88,7 @@ private:
     void settle();
     void arrange();
     void shareSpace();
+    [[nodiscard]] bool hasSidebar() const;
 
     Workspace *m_workspace;
     ActionRegistry *m_actions;
@@ -94,6 +96,7 @@ private:
     CanvasView *m_canvas;
     QStackedWidget *m_pages;
     PanelTabs *m_sidebar;
+    LazyPanel *m_rail = nullptr; ///< takes the place of the closed sidebar
     PanelTabs *m_monitors; ///< below the canvas in Operate
     PanelTabs *m_activity;
     QPushButton *m_maximise;

@@ -11,6 +11,7 @@
 #include "app/panels/living/usagepanel.h"
 #include "app/panels/outline/outlinepanel.h"
 #include "app/panels/palette/palettepanel.h"
+#include "app/panels/palette/sidebarrail.h"
 #include "app/panels/plan/planpanel.h"
 #include "app/panels/preview/previewpanel.h"
 #include "app/panels/problems/problemspanel.h"
@@ -19,10 +20,13 @@
 #include "app/panels/shippedschema.h"
 #include "app/widgets/lazypanel.h"
 #include "app/widgets/paneltabs.h"
+#include "app/widgets/parts.h"
+#include "app/widgets/style/icons.h"
 #include "app/window/commands/subjectcommands.h"
 #include "app/window/workbench.h"
 
 #include <QAction>
+#include <QPushButton>
 #include <QStackedWidget>
 #include <QThreadPool>
 #include <QWidget>
@@ -92,6 +96,31 @@ void Workbench::addDesignPanels()
     m_canvas->setLivingCommands(subjectCommands);
     connect(
         m_canvas, &CanvasView::inspectorWanted, this, [inspector] { inspector()->editFirst(); });
+}
+
+void Workbench::addRail()
+{
+    m_rail = new LazyPanel(u"rail"_s, tr("Sidebar"), [this] {
+        auto *rail = new SidebarRail(m_setup, m_actions->action(u"castle.setup"_s));
+        connect(rail, &SidebarRail::paletteWanted, this, [this](int group) {
+            reveal(u"palette"_s);
+            static_cast<PalettePanel *>(m_panels[u"palette"_s]->content())->showGroup(group);
+        });
+        connect(rail, &SidebarRail::outlineWanted, this, [this] { goTo(u"outline"_s); });
+        rail->ensurePolished();
+        m_rail->setFixedWidth(std::max(m_rail->width(), rail->sizeHint().width())); // long labels
+        return rail;
+    });
+    m_rail->setHeld(true);
+    m_rail->setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Ignored);
+    m_rail->setFixedWidth(fontMetrics().height() * 5);
+
+    QPushButton *close = newButton(u"closeSidebar"_s, QString(), u"quiet"_s);
+    close->setIcon(icon(u"chevron-left"_s, IconTint::Muted));
+    close->setAccessibleName(tr("Close the sidebar"));
+    close->setToolTip(close->accessibleName());
+    m_sidebar->addButton(close);
+    connect(close, &QPushButton::clicked, this, [this] { conceal(u"palette"_s); });
 }
 
 void Workbench::addPages()

@@ -113,13 +113,13 @@ QString titleOf(const Drill &drill)
 {
     switch (drill.kind) {
     case Drill::Kind::PowerCut:
-        return Text::tr("Failure drill: %1 is without power for %2")
+        return Text::tr("Failure drill: power cut on %1, for %2 of lab time")
             .arg(drill.target, durationText(drill.duration));
     case Drill::Kind::Crash:
-        return Text::tr("Failure drill: %1 crashes and stays off for %2")
+        return Text::tr("Failure drill: crash of %1, for %2 of lab time")
             .arg(drill.target, durationText(drill.duration));
     case Drill::Kind::FullDisk:
-        return Text::tr("Failure drill: the system disk of %1 is full for %2")
+        return Text::tr("Failure drill: full system disk on %1, for %2 of lab time")
             .arg(drill.target, durationText(drill.duration));
     case Drill::Kind::LostEtcd:
         return Text::tr(

@@ -49,6 +49,7 @@ struct HealthItem
     QStringList downMachines {}; ///< the names of the failed machines that explain its state
     QDateTime lastBackup {}; ///< of a volume; invalid = it has none
     QString caption {}; ///< translated, for the canvas: “Runs 1a2b3c4, the newest”
+    std::optional<int> usedPercent {}; ///< of a Longhorn disk
 
     /// `deployment/blog/blog`; no other item has it.
     [[nodiscard]] QString id() const;

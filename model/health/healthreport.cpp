@@ -81,7 +81,10 @@ QString HealthReport::summary() const
         return Text::tr(
             "Nothing needs attention; %n item(s) are not ready yet.", nullptr, int(count));
     }
-    const auto youngest = std::ranges::max_element(items, {}, &HealthItem::since);
+    // The item of a PVC's fill level exists only while a recent measurement does.
+    const auto youngest = std::ranges::max_element(items, {}, [](const HealthItem &item) {
+        return item.type == u"PersistentVolumeClaim" ? QDateTime() : item.since;
+    });
     return !youngest->isSinceExact && youngest->since.secsTo(time) < 60
         ? Text::tr("Everything is healthy.")
         : Text::tr("Everything has been healthy for %1.").arg(ageText(*youngest, time));
@@ -109,6 +112,7 @@ HealthReport nextReport(const HealthReport &before, QList<HealthItem> items, con
             && (isProgressing || item.isBeingChecked)) {
             item.set(old->state, old->reason, old->words, old->diagnosis);
             item.consequence = old->consequence;
+            item.downMachines = old->downMachines; // or it would leave its root cause
         }
         dateItem(item, old, before.time, now);
     }

@@ -189,6 +189,19 @@ QHash<QString, ItemState> troubleStates(const QList<HealthItem> &troubles, const
     return states;
 }
 
+void addCardFacts(ClusterSnapshot &snapshot, const QList<HealthItem> &items)
+{
+    for (const HealthItem &item : items) {
+        if (!item.caption.isEmpty()) {
+            snapshot.captions.insert(item.items.first(), item.caption);
+        }
+        if (item.usedPercent) {
+            int &percent = snapshot.diskPercents[item.items.first()];
+            percent = std::max(percent, *item.usedPercent);
+        }
+    }
+}
+
 PlanProgress::PlanProgress(Plan planned, const Castle &castle)
     : plan(std::move(planned))
     , isCurrent(true)
@@ -266,12 +279,13 @@ ItemState serviceState(
         }
     }
     if (progress.plan && progress.isCurrent) {
-        const bool isInGit = item == u"gitops.workloads"; // which no destroy touches
-        if (progress.plan->purpose == Plan::Purpose::Destroy && exists && !isInGit) {
+        const bool isKept = item == u"gitops.workloads" || item == u"components.backups";
+        if (progress.plan->purpose == Plan::Purpose::Destroy && exists && !isKept) {
             return progress.isRunning && progress.vmsToGo == 0 ? ItemState::Gone
                                                                : ItemState::Leaving;
         }
-        if (progress.stepsOf.contains(item)) {
+        if (progress.stepsOf.contains(item)
+            && !(exists && isReady && progress.untouched.contains(item))) {
             return exists ? ItemState::Changing : ItemState::Planned;
         }
     }

@@ -8,6 +8,7 @@
 #include "model/providers/clouddeployment.h"
 
 #include <QHash>
+#include <QSet>
 
 /// Derives the state of each item of a castle from what was observed and what is planned.
 namespace castello {
@@ -59,6 +60,7 @@ struct ClusterSnapshot
     QHash<QString, ItemState> troubles {}; ///< see troubleStates
     int attention = 0; ///< the number of health items that need attention
     QHash<QString, QString> captions {}; ///< by path, what an item's card says about its state
+    QHash<QString, int> diskPercents {}; ///< by path of a machine, its fullest Longhorn disk
 };
 
 /// The paths of the items that show this health item: its own and the services that it is part of,
@@ -69,6 +71,9 @@ struct ClusterSnapshot
 /// has the worst first.
 [[nodiscard]] QHash<QString, ItemState> troubleStates(
     const QList<HealthItem> &troubles, const Castle &castle);
+
+/// Adds what these items say on the cards of the canvas: captions and the use of disks.
+void addCardFacts(ClusterSnapshot &snapshot, const QList<HealthItem> &items);
 
 /// Where a step of the current or last run is.
 struct StepProgress
@@ -97,6 +102,7 @@ struct PlanProgress
     QHash<QString, QList<qsizetype>> stepsOf;
     QHash<StepId, MachineId> machineOf;
     QHash<StepId, QString> itemOf;
+    QSet<QString> untouched; ///< services that the plan only waits for
 };
 
 /// The run decides first, then the plan, then health, then what the provider and Kubernetes say.

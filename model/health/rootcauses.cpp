@@ -31,6 +31,8 @@ bool explains(const HealthItem &cause, const HealthItem &effect)
             || (effect.kind == HealthKind::Service && isInside);
     case HealthKind::Etcd:
         return effect.kind == HealthKind::KubernetesApi;
+    case HealthKind::Workload:
+        return effect.reason == u"HealthCheckFailed" && isInside;
     default:
         return false;
     }
@@ -71,6 +73,8 @@ BackupSummary backupSummaryOf(const QList<HealthItem> &items)
         if (item.lastBackup.isValid()) {
             summary.oldest = summary.backedUp++ == 0 ? item.lastBackup
                                                      : std::min(summary.oldest, item.lastBackup);
+        } else {
+            summary.unprotected.append(item.name);
         }
     }
     return summary;

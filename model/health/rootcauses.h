@@ -17,14 +17,16 @@ struct RootCause
 };
 
 /// Groups by observed facts only: a failed host explains its failed machines, a failed machine the
-/// pods, replicas and etcd members on it, and a lost quorum the Kubernetes API. Every item of
-/// `troubles` occurs once, and their order is kept.
+/// pods, replicas and etcd members on it, a lost quorum the Kubernetes API, and a failed workload
+/// the health check of its Kustomization. Every item of `troubles` occurs once, and their order is
+/// kept.
 [[nodiscard]] QList<RootCause> rootCausesOf(const QList<HealthItem> &troubles);
 
 /// The state of the Longhorn volumes' backups.
 struct BackupSummary
 {
     QStringList volumes {}; ///< their names
+    QStringList unprotected {}; ///< those that have no backup
     int backedUp = 0;
     QDateTime oldest {}; ///< of the volumes' last backups; invalid = there is none
 };

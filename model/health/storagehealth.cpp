@@ -78,6 +78,7 @@ QList<HealthItem> longhornDisks(const InspectedMachine &machine, const QJsonObje
         item.since = room.since;
         if (size > 0 && size < (qint64(1) << 54) && left >= 0 && left <= size) {
             item.words = shareText(size - left, size);
+            item.usedPercent = int((size - left) * 100 / size);
         }
         if (ready.isFalse()) {
             item.set(HealthState::Failed,

@@ -153,6 +153,22 @@ std::optional<Diagnosis> portDiagnosis(const ObservedCastle &seen, const Workloa
             .arg(app.key())};
 }
 
+/// Longhorn's default nodeDownPodDeletionPolicy, do-nothing, leaves the volume with the lost pod.
+QString machineDownRemedy(const Workload &workload)
+{
+    const bool hasClaim
+        = std::ranges::any_of(workload.object[u"spec"][u"template"][u"spec"][u"volumes"].toArray(),
+            [](const QJsonValue &volume) { return volume[u"persistentVolumeClaim"].isObject(); });
+    if (workload.type != u"Deployment") {
+        return Text::tr("Bring the machines that are down back online.");
+    }
+    return hasClaim
+        ? Text::tr("Bring the machines that are down back online, or mark them as out of service. "
+                   "A pod with a ReadWriteOnce volume does not move by itself.")
+        : Text::tr("Bring the machines that are down back online; otherwise Kubernetes starts the "
+                   "pods on other nodes after five minutes.");
+}
+
 } // namespace
 
 HealthItem healthOf(const ObservedCastle &seen, const Workload &workload)
@@ -203,10 +219,7 @@ HealthItem healthOf(const ObservedCastle &seen, const Workload &workload)
             item.words,
             {Text::tr("The workload has pods on machines that are down: %1.")
                     .arg(someOf(pods.lostMachines)),
-                workload.type == u"Deployment"
-                    ? Text::tr("Bring the machines that are down back online; otherwise Kubernetes "
-                               "starts the pods on other nodes after five minutes.")
-                    : Text::tr("Bring the machines that are down back online.")});
+                machineDownRemedy(workload)});
     } else if (item.since.isValid() && item.since.secsTo(seen.now) > kProgressSeconds) {
         item.set(state, u"NotReady"_s, item.words, portDiagnosis(seen, workload).value_or(unknown));
     } else {

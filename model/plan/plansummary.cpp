@@ -47,6 +47,7 @@ QString servicesSentence(const Plan &plan)
         return Text::tr("Services: %1.")
             .arg(Text::tr("all services stop when the machines are destroyed"));
     }
+    constexpr qsizetype kMostNamed = 4; // the plan's steps name all of them
     QStringList parts;
     for (const Step &step : plan.steps) {
         if (step.kind == StepKind::AwaitFlux) {
@@ -59,7 +60,10 @@ QString servicesSentence(const Plan &plan)
                                                  : QString();
     return sentenceOf(Text::tr("Services: %1."),
         {flux,
-            parts.isEmpty() ? QString() : Text::tr("Flux reconciles %1").arg(parts.join(", "_L1)),
+            parts.isEmpty() ? QString()
+                : parts.size() > kMostNamed
+                ? Text::tr("Flux reconciles %n Kustomization(s)", nullptr, int(parts.size()))
+                : Text::tr("Flux reconciles %1").arg(parts.join(", "_L1)),
             hasStepOf(plan, StepKind::RemoveLonghorn) ? Text::tr("Longhorn is uninstalled")
                                                       : QString(),
             deletesFiles(plan) ? Text::tr("resources deleted from Git are pruned") : QString()},

@@ -62,46 +62,80 @@ Item {
         canvas: root.canvas
     }
 
-    EmptyState {
+    // Its pictures take time and memory, and the castle is empty before the window opens a file.
+    Loader {
+        active: root.canvas.isEmpty && root.Window.visibility !== Window.Hidden
         anchors.centerIn: parent
-        examples: root.canvas.examples
-        isReadable: root.canvas.isReadable
-        providerTitle: root.canvas.providerTitle
-        visible: root.canvas.isEmpty
         width: Math.min(820, parent.width - 48)
 
-        onProblemsWanted: root.canvas.problemsWanted()
-        onProviderWanted: root.canvas.providerWanted()
-        onExampleWanted: name => root.canvas.exampleWanted(name)
-        onSmallClusterWanted: root.canvas.addSmallCluster()
+        sourceComponent: EmptyState {
+            examples: root.canvas.examples
+            isReadable: root.canvas.isReadable
+            providerTitle: root.canvas.providerTitle
+
+            onProblemsWanted: root.canvas.problemsWanted()
+            onProviderWanted: root.canvas.providerWanted()
+            onExampleWanted: name => root.canvas.exampleWanted(name)
+            onSmallClusterWanted: root.canvas.addSmallCluster()
+        }
     }
 
-    Flow {
+    // One line: a second one would cover the diagram. The legend and the hint give way first.
+    Row {
+        id: chips
+
+        readonly property real spare: root.width - 2 * Theme.wideGap - flows.width - (attention.visible ? attention.width + spacing : 0)
+        readonly property real spareAfterEdits: spare - (pending.visible ? pending.width + spacing : 0)
+
         spacing: Theme.gap
         visible: !root.canvas.isEmpty
-        width: root.width - 2 * Theme.wideGap
         x: Theme.wideGap
         y: Theme.wideGap
 
         FlowSwitches {
+            id: flows
+
             canvas: root.canvas
         }
 
         PendingChip {
+            id: pending
+
             summary: root.canvas.pendingSummary
-            widest: parent.width
+            widest: Math.max(chips.spare - chips.spacing, 160)
 
             onDiscardWanted: root.canvas.discardWanted()
         }
 
         AttentionChip {
+            id: attention
+
             count: root.canvas.attentionCount
 
             onClicked: root.canvas.healthWanted()
         }
 
         Legend {
+            id: legend
+
             entries: root.canvas.legend
+            visible: entries.length > 0 && width + chips.spacing <= chips.spareAfterEdits
+        }
+
+        Chip {
+            height: 32
+            objectName: "keyHint"
+            radius: height / 2
+            visible: root.activeFocus && width + 2 * chips.spacing + (legend.visible ? legend.width : 0) <= chips.spareAfterEdits
+            width: keys.implicitWidth + 24
+
+            CanvasText {
+                id: keys
+
+                anchors.centerIn: parent
+                font.pixelSize: Theme.smallTextSize
+                text: qsTr("Tab: next item  ·  Enter: edit  ·  F6: next panel")
+            }
         }
     }
 

@@ -14,7 +14,6 @@ Chip {
     height: 32
     objectName: "legend"
     radius: height / 2
-    visible: entries.length > 0
     width: row.implicitWidth + 24
 
     Accessible.role: Accessible.StaticText

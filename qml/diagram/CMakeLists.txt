@@ -10,6 +10,7 @@ target_sources(castello_diagram PRIVATE
     content/problems.cpp
     content/serviceitems.cpp
     diagramexport.cpp
+    drawing/carddrawing.cpp
     drawing/diagramcolors.cpp
     drawing/drawscene.cpp
     drawing/itemdrawer.cpp

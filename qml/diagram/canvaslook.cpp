@@ -26,11 +26,11 @@ StateLook lookOf(ItemState state)
     case ItemState::Running:
         return {Mark::Disc, Tone::Ok};
     case ItemState::Drifted:
-        return {Mark::Triangle, Tone::Warning};
+        return {Mark::Diamond, Tone::Warning};
     case ItemState::Failed:
         return {Mark::Square, Tone::Error};
     case ItemState::Degraded:
-        return {Mark::Diamond, Tone::Warning};
+        return {Mark::Triangle, Tone::Warning};
     case ItemState::Suspended:
         return {Mark::Pause, Tone::Warning};
     case ItemState::Unknown:

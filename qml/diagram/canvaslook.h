@@ -31,11 +31,11 @@ enum class Mark {
     Spinner,
     HalfDisc,
     Disc,
-    Triangle,
+    Diamond,
     Ring,
     Cross,
     Square, ///< this and the following are those of trouble
-    Diamond,
+    Triangle,
     Pause,
     Question,
 };

@@ -68,6 +68,11 @@ struct CanvasItem
     /// Of a machine, the size of its Longhorn disk. Of a row, the failures that it survives.
     QString footer;
     CanvasLook::Tone footerTone = CanvasLook::Tone::Neutral;
+    /// Of a card, its pending edit: “replicas 2 → 3”. Of a row, how many machines have failed. The
+    /// layout ignores it, so that nothing moves when it appears.
+    QString remark;
+    CanvasLook::Tone remarkTone = CanvasLook::Tone::Pending;
+    std::optional<int> diskPercent; ///< of a machine, how full its Longhorn disk is
     QList<Badge> badges;
     QStringList lines; ///< further facts, for tooltips, search and screen readers
     QStringList whereabouts; ///< what the picture says by place and lines alone

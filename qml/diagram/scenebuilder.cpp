@@ -55,6 +55,7 @@ void markPendingEdits(const SceneInput &input, Scene &scene)
             continue;
         }
         item.state = edit->state;
+        item.remark = item.remark.isEmpty() ? edit->change : item.remark;
         if (!edit->change.isEmpty()) {
             item.lines.append(edit->change);
         }

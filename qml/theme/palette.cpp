@@ -21,7 +21,7 @@ const Palette &Palette::light()
         .accentSoft = QColor(0xe3ecfd),
         .accentText = QColor(0x2259cc),
         .ok = QColor(0x177148),
-        .warning = QColor(0x8a5a0d),
+        .warning = QColor(0xa64b06),
         .error = QColor(0xb23124),
         .pending = QColor(0x6d28d9),
         .added = QColor(0xd9ede2),

@@ -122,10 +122,19 @@ Result<void> DocumentSession::saveAs(const QString &path)
 QList<Diagnostic> DocumentSession::diagnostics() const
 {
     QList<Diagnostic> findings = m_document.diagnostics();
-    if (m_path.isEmpty()) {
+    if (m_path.isEmpty() || m_allowsExampleValues) {
         findings.removeIf([](const Diagnostic &finding) { return finding.isPlaceholder; });
     }
     return findings;
+}
+
+void DocumentSession::allowExampleValues(bool isAllowed)
+{
+    const qsizetype before = diagnostics().size();
+    m_allowsExampleValues = isAllowed;
+    if (diagnostics().size() != before) {
+        Q_EMIT documentChanged();
+    }
 }
 
 void DocumentSession::overwriteOnSave()

@@ -46,9 +46,10 @@ public:
 
     [[nodiscard]] const CastleDocument &document() const { return m_document; }
     [[nodiscard]] const QByteArray &text() const { return m_document.text(); }
-    /// Those of the document. Example values are not reported until the castle is saved, because
-    /// only a saved castle can be deployed to a real target.
+    /// Those of the document. Example values are not reported while they are allowed, or until the
+    /// castle is saved, because only a saved castle can be deployed to a real target.
     [[nodiscard]] QList<Diagnostic> diagnostics() const;
+    void allowExampleValues(bool isAllowed);
     /// Whether the text reads as a castle now; when not, castle() is the last one that did.
     [[nodiscard]] bool isReadable() const { return m_document.castle().has_value(); }
     [[nodiscard]] const Castle &castle() const { return m_castle; }
@@ -106,6 +107,7 @@ private:
     QUndoStack m_undo;
     bool m_isDocumentNew = false; ///< and nobody was told yet
     bool m_isLayoutNew = false; ///< the same
+    bool m_allowsExampleValues = false;
 };
 
 } // namespace castello

@@ -10,6 +10,31 @@
 
 namespace castello {
 
+namespace {
+
+/// A deploy waits for every Kustomization, also for those whose files it does not change.
+QSet<QString> untouchedServices(const PlanProgress &progress, const Castle &castle)
+{
+    QSet<QString> items;
+    if (!progress.plan) {
+        return items;
+    }
+    const auto onlyWaits = [&progress](qsizetype place) {
+        return progress.plan->steps.at(place).kind == StepKind::AwaitFlux;
+    };
+    for (const auto &[item, places] : progress.stepsOf.asKeyValueRange()) {
+        if (std::ranges::all_of(places, onlyWaits)) {
+            items.insert(item);
+        }
+    }
+    for (const FileChange &file : progress.plan->files) {
+        items.remove(itemOfFile(castle, kWorkloadsFolder + file.path));
+    }
+    return items;
+}
+
+} // namespace
+
 using namespace Qt::StringLiterals;
 
 Castle LiveState::lookedAt(const Castle &drawn) const
@@ -28,7 +53,8 @@ void LiveState::publish(ClusterSnapshot seen)
 {
     const bool hasOtherWorld = seen.world != m_seen.world;
     const bool hasOtherTroubles = seen.troubles != m_seen.troubles
-        || seen.attention != m_seen.attention || seen.captions != m_seen.captions;
+        || seen.attention != m_seen.attention || seen.captions != m_seen.captions
+        || seen.diskPercents != m_seen.diskPercents;
     const QList<Diagnostic> before = findings();
     m_seen = std::move(seen);
     if (!m_seen.world || m_seen.world->ownership.ours.isEmpty()) {
@@ -104,6 +130,7 @@ void LiveState::setPlan(std::optional<Plan> plan, const Castle &castle)
     const bool wasRunning = m_progress.isRunning;
     m_progress = plan ? PlanProgress(*std::move(plan), castle) : PlanProgress();
     m_progress.isRunning = wasRunning;
+    m_progress.untouched = untouchedServices(m_progress, castle);
     m_planFailure.reset();
     Q_EMIT planChanged();
 }

@@ -1,6 +1,7 @@
 # SPDX-FileCopyrightText: 2026 The Castello developers
 # SPDX-License-Identifier: Apache-2.0
 target_sources(castello_window PRIVATE
+    deployedfields.cpp
     extensionsdialog.cpp
     factbox.cpp
     fieldrow.cpp

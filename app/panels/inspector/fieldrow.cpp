@@ -4,6 +4,8 @@
 
 #include "app/panels/inspector/fields/fieldeditor.h"
 #include "app/panels/inspector/fields/linefield.h"
+#include "app/widgets/focus.h"
+#include "app/widgets/parts.h"
 #include "app/widgets/spokenlabel.h"
 #include "app/widgets/style/icons.h"
 #include "model/edit/rename.h"
@@ -65,6 +67,7 @@ FieldRow::FieldRow(const FormField &field, QWidget *parent)
     , m_reset(new QToolButton(this))
     , m_origin(makeNote(this, u"note"_s))
     , m_error(makeNote(this, u"error"_s))
+    , m_column(new QVBoxLayout)
 {
     m_label->setProperty("role", u"muted"_s);
     m_label->setBuddy(m_editor->input());
@@ -91,14 +94,13 @@ FieldRow::FieldRow(const FormField &field, QWidget *parent)
     line->setSpacing(Theme::instance()->smallGap());
     line->addWidget(m_editor, 1);
     line->addWidget(m_reset);
-    auto *column = new QVBoxLayout;
-    column->setSpacing(2);
-    column->addLayout(line);
-    column->addWidget(m_origin);
-    column->addWidget(m_error);
+    m_column->setSpacing(2);
+    m_column->addLayout(line);
+    m_column->addWidget(m_origin);
+    m_column->addWidget(m_error);
     m_layout->setContentsMargins(0, 0, 0, 0);
     m_layout->addWidget(m_label);
-    m_layout->addLayout(column, 1);
+    m_layout->addLayout(m_column, 1);
     setShape(Shape::Wide);
     connect(m_editor, &FieldEditor::committed, this, &FieldRow::committed);
     connect(m_editor, &FieldEditor::focused, this, &FieldRow::focused);
@@ -112,6 +114,35 @@ void FieldRow::showValue(const std::optional<YamlValue> &document)
     showError({}); // which was about what had been typed before
     m_editor->setEnabled(document.has_value());
     showOrigin(state.isSet);
+}
+
+void FieldRow::showPendingEdit(const std::optional<FieldEdit> &edit)
+{
+    if (edit) {
+        if (m_pendingEdit == nullptr) {
+            addPendingEdit();
+        }
+        m_pendingEdit->findChild<QLabel *>()->setText(edit->before);
+        m_revert = edit->revert;
+    }
+    if (m_pendingEdit != nullptr) {
+        setShown(m_pendingEdit, edit.has_value(), input());
+    }
+}
+
+void FieldRow::addPendingEdit()
+{
+    QLabel *before = newParagraph({}, u"title"_s);
+    before->setObjectName(u"deployed."_s + m_field.id);
+    setTone(before, Tone::Pending);
+    QPushButton *revert = newButton(u"revert."_s + m_field.id, tr("Revert"), u"link"_s);
+    revert->setAccessibleName(tr("Revert %1 to its deployed value").arg(m_field.label));
+    connect(revert, &QPushButton::clicked, this, [this] {
+        Q_EMIT revertRequested(DocumentChange(m_revert)); // the edit can change the member
+    });
+    m_pendingEdit = newFrame({}, newRow({{before, 1}, revert}));
+    m_column->insertWidget(1, m_pendingEdit);
+    chainTab(input(), {revert});
 }
 
 void FieldRow::showOrigin(bool isSet)

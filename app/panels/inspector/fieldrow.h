@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "app/panels/inspector/inspectorform.h"
+#include "app/panels/inspector/deployedfields.h"
 
 #include <QWidget>
 
@@ -24,6 +24,8 @@ public:
     [[nodiscard]] const FormField &field() const { return m_field; }
     /// Shows what the document says; nothing when it cannot be read.
     void showValue(const std::optional<YamlValue> &document);
+    /// Names the deployed value and offers to go back to it; nothing = the field was not edited.
+    void showPendingEdit(const std::optional<FieldEdit> &edit);
     /// A sentence that says what is wrong with what was typed; empty = nothing is.
     void showError(const QString &sentence);
     /// Throws away what was typed.
@@ -36,11 +38,13 @@ public:
 Q_SIGNALS:
     void committed(const QString &text);
     void resetRequested();
+    void revertRequested(const castello::DocumentChange &change);
     void listRequested(); ///< of extensions
     void focused();
 
 private:
     void showOrigin(bool isSet);
+    void addPendingEdit();
 
     FormField m_field;
     QBoxLayout *m_layout;
@@ -49,6 +53,9 @@ private:
     QToolButton *m_reset;
     QLabel *m_origin;
     QLabel *m_error;
+    QBoxLayout *m_column;
+    QWidget *m_pendingEdit = nullptr; ///< created when it is first needed
+    DocumentChange m_revert;
 };
 
 } // namespace castello

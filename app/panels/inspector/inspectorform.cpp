@@ -296,12 +296,7 @@ InspectorForm sectionForm(
     const QString kindTitle = titleAt(schema, path);
     const QString name = hasName ? itemName(path) : kindTitle;
     const FormMaker maker(castle, schema, name);
-    const Group *group = castle.findGroup(itemName(path));
-    InspectorForm form {name,
-        kindTitle,
-        itemIcon(kind, group ? group->role : MachineRole::Worker),
-        helpAt(schema, path),
-        {{{}, {}}}};
+    InspectorForm form {name, kindTitle, itemIcon(castle, path), helpAt(schema, path), {{{}, {}}}};
     QList<FormField> &fields = form.sections.first().fields;
     if (hasName) {
         fields.append(maker.name(path, nameHelp(kind)));

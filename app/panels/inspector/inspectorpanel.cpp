@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/panels/inspector/inspectorpanel.h"
 
+#include "app/panels/inspector/deployedfields.h"
 #include "app/panels/inspector/extensionsdialog.h"
 #include "app/panels/inspector/factbox.h"
 #include "app/panels/inspector/fieldrow.h"
@@ -25,6 +26,7 @@
 #include "app/widgets/parts.h"
 #include "app/widgets/style/icons.h"
 #include "backends/engine/upkeep/publishedversions.h"
+#include "model/generate/flux/imageupdates.h"
 #include "qml/theme/theme.h"
 #include "qml/workspace/itemedits.h"
 
@@ -33,6 +35,8 @@
 #include <QLineEdit>
 #include <QPushButton>
 #include <QScrollArea>
+#include <QScrollBar>
+#include <QTabBar>
 #include <QVBoxLayout>
 
 #include <algorithm>
@@ -51,6 +55,7 @@ constexpr int kLow = 380; ///< below this height the form gets the room of the h
 InspectorPanel::InspectorPanel(Workspace *workspace, QWidget *parent)
     : QWidget(parent)
     , m_workspace(workspace)
+    , m_deployed(new DeployedFields(workspace, this))
 {
     makeFrame();
     connect(&workspace->session, &DocumentSession::documentChanged, this, &InspectorPanel::refresh);
@@ -65,6 +70,8 @@ InspectorPanel::InspectorPanel(Workspace *workspace, QWidget *parent)
     });
     connect(&workspace->live, &LiveState::planChanged, this, &InspectorPanel::showFindings);
     connect(&workspace->live, &LiveState::worldChanged, this, &InspectorPanel::showActions);
+    connect(&workspace->live, &LiveState::worldChanged, this, &InspectorPanel::showPendingEdits);
+    connect(m_deployed, &DeployedFields::changed, this, &InspectorPanel::showPendingEdits);
     connect(&workspace->run, &RunController::offersChanged, this, &InspectorPanel::showFacts);
     connect(&workspace->access, &SiteAccess::placeChanged, this, &InspectorPanel::showActions);
     connect(&workspace->live, &LiveState::itemChanged, this, [this](const QString &path) {
@@ -181,7 +188,9 @@ void InspectorPanel::makeFrame()
     });
     column->addWidget(m_findingBox);
     column->addWidget(m_formBox);
-    column->addWidget(m_editYaml, 0, Qt::AlignLeft);
+    m_chartValues = newParagraph({}, u"note"_s);
+    m_chartValues->setObjectName(u"chartValues"_s);
+    column->addLayout(newColumn({newRow({m_editYaml, nullptr}), m_chartValues}, 4));
     column->addWidget(m_fold, 0, Qt::AlignLeft);
     column->addWidget(m_advanced);
 
@@ -258,6 +267,10 @@ void InspectorPanel::refresh()
     if (isOther) {
         buildForm();
     }
+    if (const QStringList paths = m_workspace->selection.paths();
+        std::exchange(m_paths, paths) != paths) {
+        m_scroll->verticalScrollBar()->setValue(0);
+    }
     showHeader();
     m_notice->setVisible(!session.document().value());
     m_notice->setText(
@@ -265,6 +278,7 @@ void InspectorPanel::refresh()
     for (FieldRow *row : std::as_const(m_rows)) {
         row->showValue(session.document().value());
     }
+    showPendingEdits();
     showFindings();
     showFacts();
     showActions();
@@ -322,14 +336,18 @@ void InspectorPanel::buildForm()
 
 void InspectorPanel::addSiteFilesButton()
 {
-    auto *button = new QPushButton(tr("Write the Hugo site's files…"), m_formBox);
-    button->setObjectName(u"inspectorSiteFiles"_s);
-    m_formBox->layout()->addWidget(button);
+    QPushButton *button = newButton(u"inspectorSiteFiles"_s, tr("Write the Hugo site's files…"));
+    QLabel *note = newParagraph(
+        tr("A placeholder image runs until the site's first image is published."), u"note"_s);
+    QWidget *part = newFrame({}, newColumn({button, note}, 4));
+    m_formBox->layout()->addWidget(part);
     connect(button, &QPushButton::clicked, this, &InspectorPanel::siteFilesWanted);
     // The form is not rebuilt while its fields stay the same.
-    const auto follow = [this, button] {
-        const QString app = keyOf(m_workspace->selection.current());
-        button->setVisible(!m_workspace->session.castle().apps.value(app).follow.isEmpty());
+    const auto follow = [this, part, note] {
+        const App app
+            = m_workspace->session.castle().apps.value(keyOf(m_workspace->selection.current()));
+        part->setVisible(!app.follow.isEmpty());
+        note->setVisible(firstImage(app) != app.image);
     };
     connect(&m_workspace->session, &DocumentSession::documentChanged, button, follow);
     connect(&m_workspace->selection, &Selection::changed, button, follow);
@@ -358,12 +376,25 @@ void InspectorPanel::addSection(const FormSection &section)
             (new ExtensionsDialog(m_workspace, row->field(), this))->open();
         });
         connect(row, &FieldRow::resetRequested, this, [this, row] { reset(row); });
+        connect(row, &FieldRow::revertRequested, this, [this, row](const DocumentChange &change) {
+            row->showError(m_workspace->session.change(change).error_or(Error()).message);
+        });
         connect(row, &FieldRow::focused, this, [this, row] {
             m_help->explain(row->field().target.field);
             m_help->setVisible(height() >= kLow);
             m_settings->layout()->activate();
             m_scroll->ensureWidgetVisible(row, 0, Theme::instance()->gap());
         });
+    }
+}
+
+void InspectorPanel::showPendingEdits()
+{
+    QList<FormField> fields;
+    std::ranges::transform(m_rows, std::back_inserter(fields), &FieldRow::field);
+    const QList<std::optional<FieldEdit>> edits = m_deployed->editsOf(fields);
+    for (qsizetype i = 0; i < edits.size(); ++i) {
+        m_rows.at(i)->showPendingEdit(edits.at(i));
     }
 }
 
@@ -429,9 +460,12 @@ void InspectorPanel::showActions()
     m_open->setToolTip(page ? tr("Opens this item in the provider's web interface, in your browser")
                             : page.error().message);
     m_duplicate->setVisible(paths.size() == 1 && canBeMany);
-    m_remove->setVisible(!paths.isEmpty());
+    QWidget *heir = m_tabs->findChild<QTabBar *>();
+    setShown(m_remove, !paths.isEmpty(), heir);
     m_editYaml->setText(yamlBlockCommand(paths.value(0)));
-    m_editYaml->setVisible(paths.size() <= 1 && !m_editYaml->text().isEmpty());
+    setShown(m_editYaml, paths.size() <= 1 && !m_editYaml->text().isEmpty(), heir);
+    m_chartValues->setText(chartValuesText(m_workspace->session.castle(), paths.value(0)));
+    m_chartValues->setVisible(paths.size() == 1 && kind == ItemKind::Chart);
     m_editYaml->setEnabled(canAct);
     m_duplicate->setEnabled(canAct);
     m_remove->setEnabled(canAct);

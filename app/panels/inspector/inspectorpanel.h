@@ -14,6 +14,7 @@ class QVBoxLayout;
 
 namespace castello {
 
+class DeployedFields;
 class FactBox;
 class FieldRow;
 class FindingBox;
@@ -55,6 +56,7 @@ private:
     void addSection(const FormSection &section);
     void addSiteFilesButton();
     void showHeader();
+    void showPendingEdits();
     void showFindings();
     void showFacts();
     void showActions();
@@ -68,13 +70,16 @@ private:
     [[nodiscard]] QStringList selectedPaths() const;
 
     Workspace *m_workspace;
+    DeployedFields *m_deployed;
     InspectorForm m_form;
+    QStringList m_paths; ///< of the items that the form shows
     QList<FieldRow *> m_rows;
 
     IconView *m_icon = nullptr;
     PanelTabs *m_tabs = nullptr;
     QWidget *m_settings = nullptr;
     QPushButton *m_editYaml = nullptr;
+    QLabel *m_chartValues = nullptr;
     QLabel *m_title = nullptr;
     QLabel *m_kind = nullptr;
     QLabel *m_notice = nullptr;

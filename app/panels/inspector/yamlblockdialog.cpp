@@ -40,6 +40,17 @@ QString yamlBlockCommand(const QString &item)
                                               : Text::tr("Edit Talos patches…");
 }
 
+QString chartValuesText(const Castle &castle, const QString &item)
+{
+    const YamlValue values = castle.charts.value(keyOf(item)).values;
+    QStringList keys;
+    for (const YamlValue::Entry &entry : values.entries()) {
+        keys.append(entry.key);
+    }
+    return keys.isEmpty() ? Text::tr("No values are set, so the chart uses its defaults.")
+                          : Text::tr("Values that are set: %1").arg(keys.join(u", "));
+}
+
 void openYamlBlock(DocumentSession *session, const QString &item, QWidget *parent)
 {
     const QString path = yamlBlockPath(item);
@@ -59,10 +70,11 @@ void openYamlBlock(DocumentSession *session, const QString &item, QWidget *paren
     editor->setObjectName(u"yamlBlockText"_s);
     editor->setAccessibleName(title);
     editor->setAccessibleDescription(
-        Text::tr("Tab indents. To leave the editor, press Escape, then Tab."));
-    editor->setPlaceholderText(isChart
-            ? u"replicaCount: 2"_s
-            : u"machine:\n  sysctls:\n    vm.max_map_count: \"262144\""_s);
+        Text::tr("%1 applies. Tab indents; to leave the editor, press Escape, then Tab.")
+            .arg(QKeySequence(Qt::CTRL | Qt::Key_Return).toString(QKeySequence::NativeText)));
+    editor->setPlaceholderText(Text::tr("# For example:") + u'\n'
+        + (isChart ? u"replicaCount: 2"_s
+                   : u"machine:\n  sysctls:\n    vm.max_map_count: \"262144\""_s));
     editor->setMinimumSize(680, 340);
     editor->showText(yamlBlockText(session->document(), path));
     editor->setUndoRedoEnabled(true);

@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "model/castle/castle.h"
+
 #include <QString>
 
 class QWidget;
@@ -14,5 +16,8 @@ class DocumentSession;
 [[nodiscard]] QString yamlBlockCommand(const QString &item);
 /// Opens an editor for them. Applying is one step of undo.
 void openYamlBlock(DocumentSession *session, const QString &item, QWidget *parent);
+
+/// Names the Helm values that the chart at this path has. Translated.
+[[nodiscard]] QString chartValuesText(const Castle &castle, const QString &item);
 
 } // namespace castello

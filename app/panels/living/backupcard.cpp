@@ -2,9 +2,11 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/panels/living/backupcard.h"
 
+#include "app/panels/review/labnote.h"
 #include "app/widgets/parts.h"
 #include "app/workspace.h"
 #include "model/base/text.h"
+#include "model/health/assess.h"
 #include "model/health/rootcauses.h"
 
 #include <QAction>
@@ -20,14 +22,21 @@ QWidget *newBackupCard(Workspace *workspace, QAction *backUp, QAction *restore)
     auto *mark = new IconView(16);
     QLabel *age = newParagraph({});
     age->setObjectName(u"backupAge"_s);
+    QLabel *note = newParagraph({}, u"note"_s);
+    note->setObjectName(u"backupNote"_s);
     QFrame *card = newFrame(u"tile"_s,
         newColumn({newRow({mark, {age, 1}}),
+                      note,
                       newRow({newButton(u"backUpNow"_s, backUp),
                           newButton(u"restoreBackup"_s, restore),
                           nullptr})},
             8,
             {14, 10, 14, 10}));
-    const auto refresh = [workspace, mark, age] {
+    const auto refresh = [workspace, mark, age, note] {
+        note->setText(workspace->access.place() == Place::Lab
+                ? labVolumesNote(workspace->session.castle())
+                : QString());
+        note->setHidden(note->text().isEmpty());
         const HealthModel &health = *workspace->monitor.health();
         const BackupSummary backups = backupSummaryOf(health.items());
         const int count = int(backups.volumes.size());
@@ -36,7 +45,7 @@ QWidget *newBackupCard(Workspace *workspace, QAction *backUp, QAction *restore)
                                             : Tone::Warning));
         age->setText(count == 0 ? Text::tr("No Longhorn volumes were found.")
                 : backups.backedUp == 0
-                ? Text::tr("%n volume(s) without a backup", nullptr, count)
+                ? Text::tr("No backup yet: %1").arg(someOf(backups.unprotected))
                 : Text::tr("Last backup %1, for %2 of %n volume(s)", nullptr, count)
                       .arg(agoText(backups.oldest, health.now()))
                       .arg(backups.backedUp));

@@ -7,6 +7,7 @@
 #include "app/run/drilljob.h"
 #include "app/widgets/spokenlabel.h"
 #include "app/workspace.h"
+#include "model/health/rootcauses.h"
 
 #include <QAccessible>
 #include <QComboBox>
@@ -61,6 +62,7 @@ DrillPanel::DrillPanel(Workspace *workspace, QWidget *parent)
         table->setFocusPolicy(m_model->rowCount() > 0 ? Qt::StrongFocus : Qt::NoFocus);
     });
     auto *halves = new QSplitter;
+    halves->setHandleWidth(1);
     halves->addWidget(table);
     halves->addWidget(m_report);
     halves->setSizes({6000, 4000});
@@ -112,7 +114,7 @@ void DrillPanel::start()
     }
     // Long enough to be watched, however fast the lab goes.
     const auto kind = Drill::Kind(m_kind->currentIndex());
-    const auto watchable = std::clamp(std::chrono::seconds(qRound(world->speed * 18)),
+    const auto watchable = std::clamp(std::chrono::seconds(qRound(world->speed * 45)),
         std::chrono::seconds(2min),
         std::chrono::seconds(20min));
     m_drill = {kind,
@@ -125,10 +127,14 @@ void DrillPanel::start()
         order.vms.append(vm.id);
     }
     m_named.reset();
-    m_attentionBefore = monitor().health()->attentionCount();
+    m_diagnosis.clear();
+    m_troublesBefore.clear();
+    std::ranges::transform(
+        monitor().health()->troubles(), std::back_inserter(m_troublesBefore), &HealthItem::id);
     m_model->clear(m_drill.duration + 2min);
-    m_report->tell(
-        titleOf(m_drill), {tr("The drill's report follows when everything is up again.")});
+    m_report->tell(titleOf(m_drill),
+        {tr("The lab repairs the failure by itself. The report follows when everything is up "
+            "again.")});
     const auto tell = m_job.relay<Vitals>([this](const Vitals &sample) { take(sample); });
     m_job.startAt<void>(
         *site,
@@ -144,16 +150,26 @@ void DrillPanel::start()
 void DrillPanel::take(const Vitals &sample)
 {
     m_model->add(sample);
-    if (!m_named && monitor().health()->attentionCount() > m_attentionBefore) {
+    if (!m_named && monitor().health()->attentionCount() > m_troublesBefore.size()) {
         m_named = m_model->elapsed();
+    }
+    // Of the new causes, the drill's has the most effects, once Health has seen all of them.
+    for (const RootCause &group : rootCausesOf(monitor().health()->troubles())) {
+        if (!m_troublesBefore.contains(group.cause.id())
+            && (m_diagnosis.isEmpty() || group.effects.size() > m_effects)) {
+            m_effects = group.effects.size();
+            m_diagnosis = {tr("Cause that Health showed: %1").arg(group.cause.diagnosis.cause),
+                tr("Remedy that Health showed: %1").arg(group.cause.diagnosis.remedy.text)};
+        }
     }
     monitor().lookNow(); // its own pace is by the computer's clock
 }
 
 void DrillPanel::end(const Result<void> &outcome)
 {
-    const QStringList lines = outcome ? drillReport(m_drill, m_model->samples(), m_named)
-                                      : QStringList {outcome.error().toString()};
+    const QStringList lines = outcome
+        ? drillReport(m_drill, m_model->samples(), m_named) + m_diagnosis
+        : QStringList {outcome.error().toString()};
     m_report->tell(outcome ? titleOf(m_drill) : tr("The failure drill did not run"), lines);
     QAccessibleAnnouncementEvent news(this, lines.join(u' '));
     QAccessible::updateAccessibility(&news);

@@ -41,8 +41,10 @@ private:
     DrillModel *m_model;
     RowDetails *m_report;
     Drill m_drill;
-    int m_attentionBefore = 0;
+    QStringList m_troublesBefore; ///< IDs of health items
     std::optional<std::chrono::milliseconds> m_named;
+    QStringList m_diagnosis; ///< the cause and the remedy, for the report
+    qsizetype m_effects = 0; ///< of that cause
     SideJob m_job;
 };
 

@@ -13,6 +13,9 @@
 #include <QLineEdit>
 #include <QMenu>
 #include <QPushButton>
+#include <QScrollArea>
+#include <QScrollBar>
+#include <QShortcut>
 #include <QSplitter>
 #include <QStackedLayout>
 
@@ -62,6 +65,16 @@ HealthPanel::HealthPanel(Workspace *workspace, QWidget *parent)
         view->add(u"healthAllItems"_s, tr("All items")),
         &QPushButton::click);
     connect(view, &Segments::chosen, this, [pages](int page) { turnPage(pages, page); });
+    for (const auto &[key, step] : {std::pair(Qt::Key_PageDown, QAbstractSlider::SliderPageStepAdd),
+             std::pair(Qt::Key_PageUp, QAbstractSlider::SliderPageStepSub)}) {
+        QScrollBar *bar = m_causes->findChild<QScrollArea *>()->verticalScrollBar();
+        auto *shortcut = new QShortcut(
+            key, this, [bar, step] { bar->triggerAction(step); }, Qt::WidgetWithChildrenShortcut);
+        // The table of all items needs these keys itself.
+        connect(view, &Segments::chosen, shortcut, [shortcut](int page) {
+            shortcut->setEnabled(page == 0);
+        });
+    }
     fill({newFrame(
              {}, newRow({newLabel(tr("Health"), u"heading"_s), nullptr, view}, 8, {4, 4, 4, 0}))},
         {content, newFrame({}, m_foot)});

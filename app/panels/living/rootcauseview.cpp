@@ -4,6 +4,7 @@
 
 #include "app/run/monitor/castlemonitor.h"
 #include "app/widgets/confirmation.h"
+#include "app/widgets/flowlayout.h"
 #include "app/widgets/parts.h"
 
 #include <QAction>
@@ -59,7 +60,9 @@ void RootCauseView::refresh()
         return;
     }
     refreshOverview();
-    const QList<RootCause> groups = rootCausesOf(m_monitor->health()->troubles());
+    const QList<RootCause> groups = m_monitor->isDestroying()
+        ? QList<RootCause>()
+        : rootCausesOf(m_monitor->health()->troubles());
     if (std::exchange(m_shown, groups) == groups) {
         return;
     }
@@ -75,9 +78,8 @@ void RootCauseView::refresh()
         }
     }
     if (groups.size() > kMostCards) {
-        m_cards->addWidget(newParagraph(tr("The “All items” view lists %n more problem(s).",
-                                            nullptr,
-                                            int(groups.size() - kMostCards)),
+        m_cards->addWidget(newParagraph(
+            tr("The “All items” view lists %n more.", nullptr, int(groups.size() - kMostCards)),
             u"muted"_s));
     }
 }
@@ -85,8 +87,10 @@ void RootCauseView::refresh()
 void RootCauseView::refreshOverview()
 {
     decltype(m_counts) counts;
-    if (m_monitor->health()->attentionCount() == 0) { // else the cards need the room
-        for (const HealthItem &item : m_monitor->health()->items()) {
+    for (const HealthItem &item : m_monitor->health()->items()) {
+        // The fill level of a PVC comes and goes with its measurements.
+        const bool isPassing = item.type == u"PersistentVolumeClaim" && !item.needsAttention();
+        if (!isPassing && !m_monitor->isDestroying()) {
             ++counts[item.kind][item.state];
         }
     }
@@ -129,8 +133,7 @@ QWidget *RootCauseView::newCard(const RootCause &group)
     QString since = (item.isSinceExact ? tr("Since %1") : tr("First seen %1"))
                         .arg(m_monitor->timeText(item.since));
     if (!group.effects.isEmpty()) {
-        since += u" · "_s
-            + tr("is the cause of %n other problem(s)", nullptr, int(group.effects.size()));
+        since += u" · "_s + tr("affects %n other item(s)", nullptr, int(group.effects.size()));
     }
     QFrame *head = newFrame(u"cardHead"_s,
         newRow(
@@ -141,7 +144,7 @@ QWidget *RootCauseView::newCard(const RootCause &group)
             {14, 10, 14, 10}));
     auto *grid = new QGridLayout;
     grid->setContentsMargins(14, 10, 14, 14);
-    grid->setSpacing(10);
+    grid->setSpacing(14);
     grid->setColumnStretch(1, 1);
     const auto addPart = [grid](const QString &label, QLayout *content) {
         const int row = grid->rowCount();
@@ -151,10 +154,14 @@ QWidget *RootCauseView::newCard(const RootCause &group)
     addPart(tr("Cause"),
         newColumn(
             {newParagraph(QStringList {item.diagnosis.cause, item.words}.join(u'\n').trimmed())}));
-    if (!item.consequence.isEmpty() || !group.effects.isEmpty()) {
-        addPart(tr("Impact"), newImpact(group));
+    if (!item.consequence.isEmpty()) {
+        const QString oneSentencePerLine = QString(item.consequence).replace(u". "_s, u".\n"_s);
+        addPart(tr("Impact"), newColumn({newParagraph(oneSentencePerLine)}));
     }
     addPart(tr("Remedy"), newRemedy(group));
+    if (!group.effects.isEmpty()) {
+        addPart(tr("Affected"), newEffects(group));
+    }
     QFrame *card = newFrame(u"card"_s, newColumn({head, grid}, 0));
     card->setObjectName(u"cause."_s + item.id());
     card->setAccessibleName(title);
@@ -163,10 +170,9 @@ QWidget *RootCauseView::newCard(const RootCause &group)
     return card;
 }
 
-QLayout *RootCauseView::newImpact(const RootCause &group)
+QLayout *RootCauseView::newEffects(const RootCause &group)
 {
-    QBoxLayout *column = newColumn({newParagraph(group.cause.consequence)}, 0);
-    column->addSpacing(group.effects.isEmpty() ? 0 : 6);
+    QBoxLayout *column = newColumn({}, 0);
     QList<HealthItem> effects = group.effects;
     std::ranges::stable_partition(effects, [](const HealthItem &effect) {
         return !effect.name.contains(u"-system/"); // the user's own workloads first
@@ -184,22 +190,24 @@ QLayout *RootCauseView::newImpact(const RootCause &group)
         });
         column->addWidget(newFrame(u"line"_s,
             newRow({new IconView(14, healthIcon(effect.state)),
-                {newParagraph(wrappable(name), u"title"_s), 1},
-                newLabel(toText(effect.state), u"muted"_s),
-                details})));
+                       {newParagraph(wrappable(name), u"title"_s), 1},
+                       newLabel(toText(effect.state), u"muted"_s),
+                       details},
+                8,
+                {0, 2, 0, 2})));
     }
     if (const int more = int(group.effects.size() - kMostEffects); more > 0) {
-        column->addWidget(newParagraph(
-            tr("The “All items” view lists %n more problem(s).", nullptr, more), u"muted"_s));
+        column->addWidget(
+            newParagraph(tr("The “All items” view lists %n more.", nullptr, more), u"muted"_s));
     }
     return column;
 }
 
 QLayout *RootCauseView::newRemedy(const RootCause &group)
 {
-    QBoxLayout *column = newColumn({newParagraph(group.cause.diagnosis.remedy.text)}, 6);
+    auto *buttons = new FlowLayout(8);
     const auto add = [&](QAction *action, const QString &text, const HealthItem &item) {
-        column->addWidget(newRemedyButton(action, text, item.id()), 0, Qt::AlignLeft);
+        buttons->addWidget(newRemedyButton(action, text, item.id()));
     };
     for (const HealthItem &effect : group.effects.mid(0, kMostEffects)) {
         for (QAction *action : m_remedies(effect)) {
@@ -213,7 +221,7 @@ QLayout *RootCauseView::newRemedy(const RootCause &group)
     for (QAction *action : m_remedies(group.cause)) {
         add(action, action->text().remove(u'&'), group.cause);
     }
-    return column;
+    return newColumn({newParagraph(group.cause.diagnosis.remedy.text), buttons});
 }
 
 QWidget *RootCauseView::newRemedyButton(QAction *action, const QString &text, const QString &id)

@@ -42,7 +42,7 @@ private:
     void refresh();
     void refreshOverview();
     [[nodiscard]] QWidget *newCard(const RootCause &group);
-    [[nodiscard]] QLayout *newImpact(const RootCause &group);
+    [[nodiscard]] QLayout *newEffects(const RootCause &group);
     [[nodiscard]] QLayout *newRemedy(const RootCause &group);
     [[nodiscard]] QWidget *newRemedyButton(QAction *action, const QString &text, const QString &id);
 

@@ -3,4 +3,5 @@
 target_sources(castello_window PRIVATE
     palettepanel.cpp
     palettetile.cpp
+    sidebarrail.cpp
 )

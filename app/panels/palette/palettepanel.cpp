@@ -11,6 +11,7 @@
 #include <QKeyEvent>
 #include <QLineEdit>
 #include <QScrollArea>
+#include <QScrollBar>
 
 namespace castello {
 
@@ -50,6 +51,18 @@ PalettePanel::PalettePanel(Workspace *workspace, QWidget *parent)
     connect(m_search, &QLineEdit::returnPressed, this, [this] { focusTile(0, 1); });
     connect(&workspace->session, &DocumentSession::documentChanged, this, &PalettePanel::offer);
     offer();
+}
+
+void PalettePanel::showGroup(int index)
+{
+    m_search->setFocus();
+    if (const QWidget *group = m_groups.value(index)) {
+        m_search->clear();
+        focusTile(m_tiles.indexOf(group->findChild<PaletteTile *>()), 1);
+        // A palette that was just opened has no geometry yet.
+        QCoreApplication::sendPostedEvents(nullptr, QEvent::LayoutRequest);
+        m_scroll->verticalScrollBar()->setValue(group->y());
+    }
 }
 
 void PalettePanel::addTile(PaletteTile *tile)

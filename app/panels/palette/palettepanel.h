@@ -24,6 +24,9 @@ public:
     /// `workspace` must outlive it.
     explicit PalettePanel(Workspace *workspace, QWidget *parent = nullptr);
 
+    /// Scrolls to this one of paletteGroups(), and focuses its first tile. −1 focuses the search.
+    void showGroup(int index);
+
 Q_SIGNALS:
     void tileDragged(castello::PaletteKind kind, const QPoint &global);
     void tileDropped(castello::PaletteKind kind, const QPoint &global);

@@ -113,7 +113,9 @@ void PlanPanel::follow()
 {
     const LiveState &live = m_workspace->live;
     const bool isPlanning = m_workspace->run.activity() == RunController::Activity::Planning;
-    const bool hasPlan = live.plan() && !isPlanning && !live.planFailure();
+    // An outdated “No changes” would contradict the pending edits.
+    const bool hasPlan = live.plan() && !isPlanning && !live.planFailure()
+        && (live.isPlanCurrent() || !live.plan()->isEmpty());
     turnPage(m_pages, hasPlan ? 0 : 1);
     if (hasPlan) {
         showPlan();
@@ -158,7 +160,8 @@ void PlanPanel::showEmpty()
     if (const auto &failure = m_workspace->live.planFailure()) {
         m_empty->tell(tr("Planning failed"), failure->reason, tr("&Try again"));
     } else {
-        m_empty->tell(tr("Not planned yet"),
+        m_empty->tell(
+            m_workspace->live.plan() ? tr("This plan is out of date") : tr("Not planned yet"),
             tr("A plan says what a deploy would create, change and destroy, and how long it takes. "
                "Planning changes nothing."),
             tr("&Plan"));

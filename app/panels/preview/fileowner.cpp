@@ -23,6 +23,36 @@ namespace castello {
 
 using namespace Qt::StringLiterals;
 
+namespace {
+
+/// The changed lines of a YAML file, each group after the unchanged key that contains it.
+QList<DiffLine> changesWithTheirKeys(const QList<DiffLine> &all)
+{
+    const auto indentOf = [](const DiffLine &line) {
+        return std::ranges::find_if(line.text, [](char it) { return it != ' '; })
+            - line.text.begin();
+    };
+    QList<DiffLine> lines;
+    const DiffLine *shownKey = nullptr;
+    for (auto line = all.cbegin(); line != all.cend(); ++line) {
+        if (line->kind == DiffLine::Kind::Kept) {
+            continue;
+        }
+        const auto key
+            = std::find_if(std::reverse_iterator(line), all.crend(), [&](const DiffLine &it) {
+                  return it.text.trimmed().endsWith(':') && indentOf(it) < indentOf(*line);
+              });
+        if (key != all.crend() && key->kind == DiffLine::Kind::Kept
+            && std::exchange(shownKey, &*key) != &*key) {
+            lines.append(*key);
+        }
+        lines.append(*line);
+    }
+    return lines;
+}
+
+} // namespace
+
 FileOwner::FileOwner(Workspace *workspace)
     : m_workspace(workspace)
     , m_excerpt(new DiagramExcerpt)
@@ -81,16 +111,20 @@ void FileOwner::showFile(const PreviewInput &input, const PreviewState &state, c
 void FileOwner::addCastleEdits(const PreviewState &state)
 {
     constexpr qsizetype kMostLines = 12;
-    QList<DiffLine> lines = state.difference(state.preview.castleFile, Baseline::Deploy);
-    lines.removeIf([](const DiffLine &line) { return line.kind == DiffLine::Kind::Kept; });
+    const QList<DiffLine> lines
+        = changesWithTheirKeys(state.difference(state.preview.castleFile, Baseline::Deploy));
     if (lines.isEmpty()) {
         return;
     }
     QBoxLayout *column = newColumn({}, 4, {12, 10, 12, 10});
     for (const DiffLine &line : lines.mid(0, kMostLines)) {
+        const QString text = QString::fromUtf8(line.text).trimmed();
+        if (line.kind == DiffLine::Kind::Kept) {
+            column->addWidget(newParagraph(text, u"title"_s));
+            continue;
+        }
         const bool isAdded = line.kind == DiffLine::Kind::Added;
-        QLabel *label
-            = newParagraph((isAdded ? u"+ "_s : u"− "_s) + QString::fromUtf8(line.text).trimmed());
+        QLabel *label = newParagraph((isAdded ? u"+ "_s : u"− "_s) + text);
         setTone(label, isAdded ? Tone::Ok : Tone::Error);
         column->addWidget(label);
     }
@@ -98,7 +132,7 @@ void FileOwner::addCastleEdits(const PreviewState &state)
         column->addWidget(
             newLabel(tr("and %n more", nullptr, int(lines.size() - kMostLines)), u"muted"_s));
     }
-    m_details->addWidget(newParagraph(tr("Edits since the last deploy"), u"part"_s));
+    m_details->addWidget(newParagraph(tr("All edits since the last deploy"), u"part"_s));
     m_details->addWidget(newFrame(u"tile"_s, column));
 }
 

@@ -51,12 +51,17 @@ public:
     {
         const Theme &theme = *Theme::instance();
         painter->save();
-        painter->setFont(option.font);
+        QFont font = option.font;
+        font.setWeight(FileTreeModel::isFile(index) ? QFont::Normal : QFont::DemiBold);
+        painter->setFont(font);
         if (option.state & QStyle::State_Selected) {
             painter->setRenderHint(QPainter::Antialiasing);
-            painter->setPen(Qt::NoPen);
+            painter->setPen(
+                option.state & QStyle::State_HasFocus ? QPen(theme.accent()) : Qt::NoPen);
             painter->setBrush(theme.accentSoft());
-            painter->drawRoundedRect(option.rect, theme.smallGap(), theme.smallGap());
+            painter->drawRoundedRect(QRectF(option.rect).adjusted(0.5, 0.5, -0.5, -0.5),
+                theme.smallGap(),
+                theme.smallGap());
         }
         QRect line = option.rect.adjusted(theme.smallGap(), 0, -theme.gap(), 0);
         const auto change = index.data(FileTreeModel::ChangeRole).value<ChangeMark>();
@@ -76,12 +81,11 @@ public:
                 .paint(painter, line.left(), line.center().y() - 8, 18, 18);
             line.setLeft(line.left() + 26);
         }
-        painter->setPen(!FileTreeModel::isFile(index) ? theme.textMuted()
-                : change == ChangeMark::None          ? theme.text()
-                                                      : theme.pending());
+        painter->setPen(change == ChangeMark::None ? theme.text() : theme.pending());
         painter->drawText(line,
             Qt::AlignLeft | Qt::AlignVCenter,
-            option.fontMetrics.elidedText(index.data().toString(), Qt::ElideMiddle, line.width()));
+            painter->fontMetrics().elidedText(
+                index.data().toString(), Qt::ElideMiddle, line.width()));
         painter->restore();
     }
 
@@ -162,13 +166,14 @@ FileTree::FileTree(QWidget *parent)
     connect(save, &QPushButton::clicked, this, &FileTree::saveAllWanted);
     connect(m_search, &QLineEdit::textChanged, this, &FileTree::filter);
     connect(m_search, &QLineEdit::textChanged, this, &FileTree::searched);
-    connect(m_scope, &Segments::chosen, this, &FileTree::filter);
+    connect(m_scope, &Segments::chosen, this, &FileTree::changeScope);
     connect(m_view->selectionModel(),
         &QItemSelectionModel::currentChanged,
         this,
         [this](const QModelIndex &current) {
             if (!m_isFollowing && FileTreeModel::isFile(current)) {
-                Q_EMIT fileChosen(current.data(FileTreeModel::PathRole).toString());
+                m_open = current.data(FileTreeModel::PathRole).toString();
+                Q_EMIT fileChosen(m_open);
             }
         });
     connect(Theme::instance(), &Theme::changed, m_view->viewport(), qOverload<>(&QWidget::update));
@@ -190,12 +195,15 @@ void FileTree::setState(const PreviewState &state, Baseline baseline, const Cast
     if (wasEmpty) {
         m_view->expandAll();
         m_view->collapse(m_filter->mapFromSource(m_model->indexOf(u"tofu"_s)));
+    } else if (m_scope->current() == 1) {
+        filter(); // folders have got or lost changed files
     }
 }
 
 void FileTree::setCurrentFile(const QString &path)
 {
     const QScopedValueRollback guard(m_isFollowing, true);
+    m_open = path;
     const QModelIndex index = m_filter->mapFromSource(m_model->indexOf(path));
     m_view->setCurrentIndex(index);
     if (index.isValid()) {
@@ -208,6 +216,24 @@ void FileTree::filter()
     const QScopedValueRollback guard(m_isFollowing, true);
     m_filter->set(m_search->text(), m_scope->current() == 1);
     m_view->expandAll();
+    setCurrentFile(m_open); // else the view highlights a neighbour of a file that is filtered out
+}
+
+void FileTree::changeScope()
+{
+    filter();
+    if (m_view->currentIndex().isValid()) {
+        return;
+    }
+    QModelIndex first = m_filter->index(0, 0);
+    while (first.isValid() && !FileTreeModel::isFile(first)) {
+        first = m_filter->index(0, 0, first);
+    }
+    if (first.isValid()) {
+        const QString path = first.data(FileTreeModel::PathRole).toString();
+        setCurrentFile(path);
+        Q_EMIT fileChosen(path);
+    }
 }
 
 } // namespace castello

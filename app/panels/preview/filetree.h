@@ -36,12 +36,15 @@ private:
     class Filter;
 
     void filter();
+    /// Opens the first file of the new scope, unless the open one is in it.
+    void changeScope();
 
     FileTreeModel *m_model;
     Filter *m_filter;
     Segments *m_scope;
     QLineEdit *m_search;
     QTreeView *m_view;
+    QString m_open; ///< the path of the open file
     bool m_isFollowing = false; ///< the current file is being shown, not chosen
 };
 

@@ -4,5 +4,6 @@ target_sources(castello_window PRIVATE
     changelist.cpp
     deployoutlook.cpp
     impactcards.cpp
+    labnote.cpp
     reviewsheet.cpp
 )

@@ -5,8 +5,10 @@
 #include "app/panels/plan/planrows.h"
 #include "app/widgets/itemmarks.h"
 #include "app/widgets/parts.h"
+#include "app/widgets/sentence.h"
 #include "app/widgets/style/icons.h"
 #include "model/base/text.h"
+#include "model/generate/flux/fluxitems.h"
 #include "model/generate/generators.h"
 #include "model/plan/plansummary.h"
 #include "model/preview/impact.h"
@@ -114,7 +116,8 @@ QList<ChangeRow> fileChangeRows(const Plan &plan, const Castle &castle)
     for (ChangeRow &row : rows) {
         const int count = int(row.names.size());
         row.text = count == 1 ? row.names.first() : Text::tr("%n file(s) in Git", nullptr, count);
-        row.names = {row.item.section(u'.', -1)};
+        const QString part = partOfItem(row.item); // cert-manager, not its key certManager
+        row.names = {part.isEmpty() ? row.item.section(u'.', -1) : part};
     }
     return rows.values();
 }
@@ -175,8 +178,8 @@ QWidget *newChangeList(
         column->addWidget(card);
     };
     for (const QString &note : plan.noteTexts()) {
-        column->addLayout(newRow(
-            {new IconView(16, icon(u"information"_s, IconTint::Accent)), {newParagraph(note), 1}}));
+        column->addLayout(newRow({new IconView(16, icon(u"information"_s, IconTint::Accent)),
+            {newParagraph(asSentence(note, castle)), 1}}));
     }
     enum { Machines, Services, Git, Data };
     const QStringList sentences = summarySentences(plan, castle);

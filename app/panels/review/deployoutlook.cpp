@@ -41,11 +41,17 @@ void DeployOutlook::refresh()
 {
     const LiveState &live = m_workspace->live;
     const bool isPlanned = live.isPlanCurrent() && live.plan()->purpose == Plan::Purpose::Deploy;
+    const auto edits = pendingEdits(m_workspace->session.castle(), live);
+    const QString editsText = summaryOf(edits).replace(u"   "_s, u"\n"_s);
     clearLayout(m_lines);
     if (isPlanned && live.plan()->hasChanges()) {
         const ImpactBasis &basis = m_workspace->run.impactBasis();
-        m_lines->addWidget(
-            newParagraph(summarySentences(*live.plan(), basis.castle).first(), u"muted"_s));
+        const PlanSummary machines = live.plan()->summary();
+        QStringList lines {editsText};
+        if (edits.isEmpty() || machines.create + machines.change + machines.destroy > 0) {
+            lines << summarySentences(*live.plan(), basis.castle).first();
+        }
+        m_lines->addWidget(newParagraph(lines.join(u'\n').trimmed(), u"muted"_s));
         for (const Impact &impact : impactOf(*live.plan(), basis).first(2)) {
             QLabel *text = newParagraph(toneOf(impact.level) == Tone::Ok
                     ? impact.detail
@@ -54,9 +60,8 @@ void DeployOutlook::refresh()
             m_lines->addLayout(
                 newRow({new IconView(16, toneIcon(toneOf(impact.level))), {text, 1}}));
         }
-    } else if (const auto edits = pendingEdits(m_workspace->session.castle(), live);
-        !isPlanned && !edits.isEmpty()) {
-        m_lines->addWidget(newParagraph(summaryOf(edits).replace(u"   "_s, u"\n"_s), u"muted"_s));
+    } else if (!isPlanned && !edits.isEmpty()) {
+        m_lines->addWidget(newParagraph(editsText, u"muted"_s));
     }
     m_plan->setHidden(isPlanned);
     m_plan->setEnabled(!m_workspace->run.isBusy());

@@ -4,6 +4,7 @@
 
 #include "app/panels/review/changelist.h"
 #include "app/panels/review/impactcards.h"
+#include "app/panels/review/labnote.h"
 #include "app/run/siteaccess.h"
 #include "backends/engine/operations/move.h"
 #include "model/base/duration.h"
@@ -74,7 +75,11 @@ ReviewSheet::ReviewSheet(
     m_plan.allowsDataLoss = false; // each review asks again
     showPlan(basis);
     addChoices(basis);
-    build(whereAndHowLong(plan, basis.castle, place, clockFactor), basis.castle, place);
+    QStringList sentences {whereAndHowLong(plan, basis.castle, place, clockFactor)};
+    if (place == Place::Lab && isDestroy) {
+        sentences << labVolumesNote(basis.castle);
+    }
+    build(sentences.join(u' ').trimmed(), basis.castle, place);
 }
 
 ReviewSheet::ReviewSheet(const MoveOutlook &move,

@@ -208,6 +208,8 @@ void RunPanel::report(const RunReport &report)
     m_again->setText(isCancelled ? tr("Re&sume the run…") : tr("Re&try the run…"));
     m_canGoOn = !isGood;
     m_report->setVisible(m_hasRun);
+    QMetaObject::invokeMethod(
+        this, &RunPanel::showLog, Qt::QueuedConnection); // it has less room now
     follow();
 }
 
@@ -260,19 +262,18 @@ void RunPanel::showProgress()
                 : kBarSteps * progress.doneCount() / std::max(count, 1));
     }
     const QString steps = tr("%1 of %n step(s)", nullptr, count).arg(progress.doneCount());
-    m_time->setText(isOn && !isDone && !isPaused
-            ? tr("%1 · %2 · about %3 left", "steps · elapsed · remaining")
-                  .arg(steps, durationText(now), durationText(left))
-            : tr("%1 · %2", "steps · elapsed").arg(steps, durationText(now)));
-    if (const double factor = m_workspace->access.clockFactor(); factor > 1) {
-        m_time->setText(tr("%1 · lab time, %2× faster", "steps and times · how fast the lab goes")
-                .arg(m_time->text())
-                .arg(factor));
-        m_time->setToolTip(
-            tr("In lab time, which runs %1 times faster than real time").arg(factor));
-    } else {
-        m_time->setToolTip({});
-    }
+    // In the lab, the time that the user waits comes first.
+    const double factor = std::max(m_workspace->access.clockFactor(), 1.0);
+    const auto real = [factor](std::chrono::milliseconds time) {
+        return durationText(std::chrono::ceil<std::chrono::milliseconds>(time / factor));
+    };
+    const QString times = isOn && !isDone && !isPaused
+        ? tr("%1 · %2 · about %3 left", "steps · elapsed · remaining")
+              .arg(steps, real(now), real(left))
+        : tr("%1 · %2", "steps · elapsed").arg(steps, real(now));
+    m_time->setText(factor > 1
+            ? tr("%1 · the steps show lab time, which runs %2× faster").arg(times).arg(factor)
+            : times);
     m_bar->setAccessibleDescription(m_time->text());
 }
 

@@ -17,6 +17,7 @@ namespace {
 
 constexpr std::chrono::seconds kLongestStep {659};
 constexpr int kConditionLetters = 16; ///< fewer say nothing
+constexpr int kTitleLetters = 36; ///< of a step, with its indentation
 
 } // namespace
 
@@ -29,6 +30,8 @@ RunTree::RunTree(RunModel *model, QWidget *parent)
     setModel(model);
     setItemDelegate(new RunDelegate(this));
     setHeaderHidden(true);
+    // A hovered cell would paint over the title that continues in it.
+    setStyleSheet(u"QTreeView::item { background: transparent; border: none; }"_s);
     setAllColumnsShowFocus(true);
     setUniformRowHeights(true);
     setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
@@ -43,6 +46,7 @@ void RunTree::fitColumns()
         setColumnHidden(column, false);
         resizeColumnToContents(column);
     }
+    m_nameWidth = columnWidth(RunModel::NameColumn);
     m_boxesWidth = columnWidth(RunModel::StepsColumn);
     const QString longest = durationText(kLongestStep);
     m_timeWidth = fontMetrics().horizontalAdvance(longest + longest);
@@ -59,9 +63,19 @@ void RunTree::resizeEvent(QResizeEvent *event)
 void RunTree::showWhatFits()
 {
     const int condition = kConditionLetters * fontMetrics().averageCharWidth();
-    const int left = viewport()->width() - columnWidth(RunModel::NameColumn) - condition;
-    setColumnHidden(RunModel::TimeColumn, left < m_timeWidth);
-    setColumnHidden(RunModel::StepsColumn, left < m_timeWidth + m_boxesWidth);
+    const int left = viewport()->width() - m_nameWidth - condition;
+    const bool hasTime = left >= m_timeWidth;
+    const bool hasBoxes = left >= m_timeWidth + m_boxesWidth;
+    setColumnHidden(RunModel::TimeColumn, !hasTime);
+    setColumnHidden(RunModel::StepsColumn, !hasBoxes);
+    // The title of a step continues in the column of the boxes.
+    const int more = std::clamp(kTitleLetters * fontMetrics().averageCharWidth() - m_nameWidth,
+        0,
+        std::max(0, left - (hasTime ? m_timeWidth : 0)));
+    setColumnWidth(RunModel::NameColumn, m_nameWidth + (hasBoxes ? 0 : more));
+    if (hasBoxes) {
+        setColumnWidth(RunModel::StepsColumn, std::max(m_boxesWidth, more));
+    }
 }
 
 } // namespace castello

@@ -25,6 +25,7 @@ protected:
 private:
     void showWhatFits();
 
+    int m_nameWidth = 0;
     int m_boxesWidth = 0;
     int m_timeWidth = 0;
 };

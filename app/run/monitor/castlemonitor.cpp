@@ -81,8 +81,9 @@ CastleMonitor::CastleMonitor(RunController *run, LiveState *live, Selection *sel
     connect(&m_poller, &WorldPoller::seen, this, &CastleMonitor::publish);
     connect(&m_poller, &WorldPoller::looked, this, &CastleMonitor::followLook);
     connect(&run->access(), &SiteAccess::castleChanged, this, &CastleMonitor::forget);
-    connect(run, &RunController::runStarted, this, [this] {
+    connect(run, &RunController::runStarted, this, [this](const Plan &plan) {
         m_isInRun = true;
+        m_isRunADestroy = plan.purpose == Plan::Purpose::Destroy;
         Q_EMIT changed();
         m_run->engine().post([pace = m_shared->pace] { pace->keepsUp = false; });
     });
@@ -98,6 +99,9 @@ CastleMonitor::CastleMonitor(RunController *run, LiveState *live, Selection *sel
 
 QString CastleMonitor::summary() const
 {
+    if (isDestroying()) {
+        return tr("The cluster is being destroyed, so its machines stop responding.");
+    }
     switch (m_phase) {
     case Phase::NotDeployed:
         return m_poller.waitsForValidCastle() ? tr("Not monitored while the castle has errors.")
@@ -113,7 +117,10 @@ QString CastleMonitor::summary() const
 
 QString CastleMonitor::timeText(const QDateTime &time) const
 {
-    const QString text = QLocale().toString(time.toLocalTime(), QLocale::ShortFormat);
+    const QDateTime local = time.toLocalTime();
+    const QString text = local.date() == m_health.now().toLocalTime().date()
+        ? QLocale().toString(local.time(), QLocale::ShortFormat)
+        : QLocale().toString(local, QLocale::ShortFormat);
     return m_run->access().clockFactor() > 1 ? tr("%1 (lab time)").arg(text) : text;
 }
 
@@ -336,15 +343,12 @@ void CastleMonitor::forget()
 void CastleMonitor::publish(const std::optional<WorldView> &world)
 {
     const QList<HealthItem> troubles
-        = m_phase == Phase::Watching ? m_health.troubles() : QList<HealthItem>();
-    QHash<QString, QString> captions;
-    for (const HealthItem &item :
-        m_phase == Phase::Watching ? m_health.items() : QList<HealthItem>()) {
-        if (!item.caption.isEmpty()) {
-            captions.insert(item.items.first(), item.caption);
-        }
+        = m_phase == Phase::Watching && !isDestroying() ? m_health.troubles() : QList<HealthItem>();
+    ClusterSnapshot snapshot {world, troubleStates(troubles, m_castle), int(troubles.size())};
+    if (m_phase == Phase::Watching) {
+        addCardFacts(snapshot, m_health.items());
     }
-    m_live->publish({world, troubleStates(troubles, m_castle), int(troubles.size()), captions});
+    m_live->publish(std::move(snapshot));
 }
 
 void CastleMonitor::setPhase(Phase phase)

@@ -32,6 +32,8 @@ public:
     [[nodiscard]] Phase phase() const { return m_phase; }
     /// Translated: how the castle is, or why that is not known.
     [[nodiscard]] QString summary() const;
+    /// Then failures are expected, and are not shown as faults.
+    [[nodiscard]] bool isDestroying() const { return m_isInRun && m_isRunADestroy; }
     /// Translated; says so where the clock is the lab's, which runs ahead.
     [[nodiscard]] QString timeText(const QDateTime &time) const;
     [[nodiscard]] WorldPoller &poller() { return m_poller; }
@@ -88,6 +90,7 @@ private:
     QString m_subject;
     bool m_isActive = false;
     bool m_isInRun = false; ///< until its result is shown
+    bool m_isRunADestroy = false;
     bool m_isRefused = false;
     bool m_isSubjectSelected = true;
     Castle m_castle; ///< as it was when the watch began

@@ -26,21 +26,34 @@ bool isDrastic(const QAction *action)
 
 constexpr int kNotMeant = -1; ///< a score
 constexpr int kWholeWords = 1000; ///< more, for a text that has the word; twice if it begins so
+constexpr int kBeginning = 100; ///< more, for a text that begins with the typed letters
+
+/// Whether several typed words all begin words of the text, in any order, or are their plurals.
+bool hasAllWords(const QString &text, const QString &typed)
+{
+    const QStringList words = typed.split(u' ', Qt::SkipEmptyParts);
+    return words.size() > 1 && std::ranges::all_of(words, [&text](const QString &word) {
+        const QString stem = word.size() > 3 && word.endsWith(u's') ? word.chopped(1) : word;
+        return (u' ' + text).contains(u' ' + stem, Qt::CaseInsensitive);
+    });
+}
 
 std::optional<int> scoreOf(const QAction *action, const QString &typed)
 {
     const QString text = plainText(action);
     if (!text.startsWith(typed, Qt::CaseInsensitive)) {
-        const QStringList words = typed.size() < 3 || isDrastic(action)
+        const QStringList words
+            = typed.size() < 3 || (isDrastic(action) && action->objectName() != u"edit.delete")
             ? QStringList()
             : searchWordsOf(action->objectName());
-        if (words.contains(typed, Qt::CaseInsensitive)) {
+        if (words.contains(typed, Qt::CaseInsensitive)
+            || (!isDrastic(action) && hasAllWords(text, typed))) {
             return kWholeWords;
         }
         const bool beginsWord = std::ranges::any_of(words, [&typed](const QString &word) {
             return (u' ' + word).contains(u' ' + typed, Qt::CaseInsensitive);
         });
-        if (beginsWord && !fuzzyScore(typed, text)) {
+        if (beginsWord && !isDrastic(action) && !fuzzyScore(typed, text)) {
             return 0;
         }
         const bool hasWord = text.split(u' ').contains(typed, Qt::CaseInsensitive);
@@ -55,7 +68,10 @@ std::optional<int> scoreOf(const QAction *action, const QString &typed)
     }
     // What cannot be used now gives way to what can, unless all of it was typed.
     const bool isMeant = action->isEnabled() || text.size() == typed.size();
-    return fuzzyScore(typed, text).value_or(0) + (endsAtAWord && isMeant ? 2 * kWholeWords : 0);
+    return fuzzyScore(typed, text).value_or(0)
+        + (!isMeant || typed.isEmpty() ? 0
+                : endsAtAWord          ? 2 * kWholeWords
+                                       : kBeginning);
 }
 
 } // namespace
@@ -79,10 +95,9 @@ void CommandModel::search(const QString &typed)
     for (QAction *action :
         m_actions->actions() + (typed.isEmpty() ? QList<QAction *>() : m_findables)) {
         const auto score = scoreOf(action, typed.trimmed());
-        // Who types a panel's name wants to see it.
-        const bool hidesAPanel
-            = !typed.isEmpty() && action->isChecked() && action->property("togglesPanel").toBool();
-        if (score && action->isVisible() && !hidesAPanel) {
+        // “Go to” shows a panel and focuses it, so its toggle would only be a second entry.
+        const bool isDuplicate = !typed.isEmpty() && action->property("togglesPanel").toBool();
+        if (score && action->isVisible() && !isDuplicate) {
             const qsizetype age = m_actions->recent().indexOf(action);
             hits.append({action, *score, age < 0 ? m_actions->recent().size() : age});
         }

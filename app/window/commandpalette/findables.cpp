@@ -3,6 +3,7 @@
 #include "app/window/commandpalette/findables.h"
 
 #include "app/panels/canvas/canvasview.h"
+#include "app/panels/inspector/yamlblockdialog.h"
 #include "app/window/actionregistry.h"
 #include "app/window/workbench.h"
 #include "app/workspace.h"
@@ -46,11 +47,24 @@ QList<QAction *> findablesOf(
                 });
         }
     }
+    for (const QString &chart : workspace->session.castle().charts.keys()) {
+        add(Text::tr("Helm values of %1").arg(chart),
+            [=] { openYamlBlock(&workspace->session, chartPath(chart), workbench); });
+    }
+    for (const Group &group : workspace->session.castle().groups) {
+        add(Text::tr("Add a machine to %1").arg(group.key),
+            [workbench, path = groupPath(group.key)] {
+                workbench->goTo(u"canvas"_s);
+                workbench->canvas()->viewModel()->stepGroup(path, 1);
+            });
+    }
     for (const PaletteEntry &entry : paletteEntries()) {
         if (workspace->session.isReadable()
             && addFromPalette(workspace->session.castle(), entry.kind)) {
-            add(Text::tr("Add: %1").arg(entry.label),
-                [workbench, kind = entry.kind] { workbench->canvas()->addFromPalette(kind); });
+            add(Text::tr("Add: %1").arg(entry.label), [workbench, kind = entry.kind] {
+                workbench->goTo(u"canvas"_s);
+                workbench->canvas()->addFromPalette(kind);
+            });
         }
     }
     for (const HealthItem &item : workspace->monitor.health()->items()) {

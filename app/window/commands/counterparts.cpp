@@ -105,6 +105,12 @@ QStringList searchWordsOf(const QString &id)
         words = Text::tr("token,password,credentials,keys", "search words");
     } else if (id == u"castle.versions") {
         words = Text::tr("upgrade,update", "search words");
+    } else if (id == u"mode.code") {
+        words = Text::tr("changed,changed files,changes,diff,yaml,generated", "search words");
+    } else if (id == u"edit.delete") {
+        words = Text::tr("remove", "search words");
+    } else if (id == u"go.drills") {
+        words = Text::tr("power,outage,crash", "search words");
     } else if (id == u"castle.snapshot") {
         words = u"backup"_s;
     }

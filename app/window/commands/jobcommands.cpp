@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/window/commands/jobcommands.h"
 
+#include "app/widgets/sentence.h"
+
 #include <QAction>
 
 namespace castello {
@@ -38,7 +40,10 @@ QAction *JobCommands::addAtSite(const QString &id,
 
 void JobCommands::perform(const QString &progress, const Work<QString> &work)
 {
-    start<QString>(progress, work, [this](const QString &text) { succeed(text); });
+    start<QString>(progress, work, [this](const QString &text) {
+        const bool isOneSentence = !text.contains(u". ") && !text.contains(u'\n');
+        succeed(text, isOneSentence); // more than that includes something to do
+    });
 }
 
 void JobCommands::change(const QString &progress, const Work<QString> &work)
@@ -76,10 +81,10 @@ void JobCommands::end()
 void JobCommands::showProgress(const QString &text)
 {
     if (std::exchange(m_progress, text) != text) {
-        m_messages->post(
-            {m_messageId, Message::Kind::Information, text, {{u"stopJob"_s, tr("S&top"), [this] {
-                                                                  m_job.stop();
-                                                              }}}});
+        m_messages->post({m_messageId,
+            Message::Kind::Information,
+            asSentence(text, m_workspace->session.castle()),
+            {{u"stopJob"_s, tr("S&top"), [this] { m_job.stop(); }}}});
     }
 }
 

@@ -10,6 +10,7 @@ namespace castello {
 namespace {
 
 constexpr double kControlsRoom = 54; // pixels above and below what is fitted
+constexpr double kZoomBarRoom = 172; // pixels
 constexpr double kMargin = 16; // pixels around what is fitted or revealed
 
 /// How far a range must be moved to lie within another; its start wins when it is longer.
@@ -69,12 +70,22 @@ void CanvasViewport::fit(const QRectF &scene)
         return;
     }
     const QRectF area = scene.isEmpty() ? QRectF(0, 0, 1, 1) : scene;
-    const QRectF room
-        = QRectF({}, m_size).adjusted(kMargin, kControlsRoom, -kMargin, -kControlsRoom);
-    const double zoom = std::clamp(
-        std::min(room.width() / area.width(), room.height() / area.height()), kSmallestZoom, 1.0);
+    const auto zoomIn = [&area](const QRectF &room) {
+        return std::clamp(std::min(room.width() / area.width(), room.height() / area.height()),
+            kSmallestZoom,
+            1.0);
+    };
+    // The zoom bar is in the lower right corner. The diagram goes above it or beside it.
+    const QRectF whole = QRectF({}, m_size).adjusted(kMargin, kControlsRoom, -kMargin, 0);
+    const QRectF above = whole.adjusted(0, 0, 0, -kControlsRoom);
+    const QRectF beside = whole.adjusted(0, 0, -kZoomBarRoom, -kMargin / 2);
+    const QRectF room = zoomIn(beside) > zoomIn(above) ? beside : above;
+    const double zoom = zoomIn(room);
+    const QPointF center(
+        std::clamp(room.right() - area.width() * zoom / 2, room.center().x(), whole.center().x()),
+        room.center().y());
     // Whole pixels, so that lines are crisp.
-    set((room.center() - area.center() * zoom).toPoint(), zoom);
+    set((center - area.center() * zoom).toPoint(), zoom);
     m_isFitted = true;
 }
 

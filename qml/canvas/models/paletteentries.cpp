@@ -203,14 +203,18 @@ QList<PaletteGroup> paletteGroups()
 {
     using enum PaletteKind;
     return {
-        {Text::tr("Machines"), {Host, ControlPlanes, Workers, Cloud}},
-        {Text::tr("Network"), {Network, LoadBalancer, Ingress, Certificates, Gateway, Tailscale}},
-        {Text::tr("Storage"), {Longhorn, Backups}},
-        {Text::tr("GitOps and apps"), {Flux, Repository, Blog, App}},
+        {Text::tr("Machines"), {Host, ControlPlanes, Workers, Cloud}, Text::tr("Machines")},
+        {Text::tr("Network"),
+            {Network, LoadBalancer, Ingress, Certificates, Gateway, Tailscale},
+            Text::tr("Network")},
+        {Text::tr("Storage"), {Longhorn, Backups}, Text::tr("Storage")},
+        {Text::tr("GitOps and apps"), {Flux, Repository, Blog, App}, Text::tr("Apps")},
         {u"GPU"_s, {IntelGpuWorker, AmdGpuWorker, NvidiaGpuWorker}},
-        {Text::tr("Helm charts"), {CloudNativePg, Headlamp, Reloader, Chart}},
-        {Text::tr("Monitoring"), {Metrics, Monitoring, Alerts}},
-        {Text::tr("Drawing"), {Note, Frame}},
+        {Text::tr("Helm charts"),
+            {CloudNativePg, Headlamp, Reloader, Chart},
+            Text::tr("Charts", "Helm")},
+        {Text::tr("Monitoring"), {Metrics, Monitoring, Alerts}, Text::tr("Metrics", "palette")},
+        {Text::tr("Drawing"), {Note, Frame}, Text::tr("Drawing")},
     };
 }
 

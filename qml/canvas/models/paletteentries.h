@@ -23,6 +23,7 @@ struct PaletteGroup
 {
     QString title; ///< translated
     QList<PaletteKind> kinds;
+    QString shortTitle {}; ///< translated, for the closed sidebar; empty = it has no button there
 };
 
 /// In the order of the palette. Every kind is in one group.

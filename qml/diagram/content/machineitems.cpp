@@ -217,6 +217,27 @@ private:
         }
     }
 
+    /// Replaces the footer, because “can lose 1 host” is untrue while that host is down.
+    void describeFailures(CanvasItem &row, const QString &group) const
+    {
+        if (m_input.live.snapshot().troubles.isEmpty()) {
+            return;
+        }
+        int all = 0;
+        int failed = 0;
+        for (const DrawnMachine &drawn : m_machines) {
+            if (drawn.machine.groupKey == group && drawn.machine.ordinal > 0) {
+                ++all;
+                failed += m_input.live.troubleOf(machinePath(drawn.machine)) == ItemState::Failed;
+            }
+        }
+        if (failed > 0) {
+            row.remark = Text::tr("%1 of %2 failed", "machines of a group").arg(failed).arg(all);
+            row.remarkTone = 2 * failed < all ? CanvasLook::Tone::Warning : CanvasLook::Tone::Error;
+            row.lines.append(row.remark);
+        }
+    }
+
     void addRow(const QString &key, int index)
     {
         const Group *group = m_there.findGroup(key);
@@ -240,6 +261,7 @@ private:
         } else if (group != nullptr) {
             row.footer = extensionsText(m_there, *group);
         }
+        describeFailures(row, key);
         m_scene.items.append(row);
 
         CanvasItem card; // copies of it share the texts that stay the same
@@ -323,6 +345,11 @@ private:
                 = m_input.hidesAddresses ? item.lines.first() : machine.address().toString();
         }
         item.lines.prepend(item.detail);
+        if (const auto &percents = m_input.live.snapshot().diskPercents;
+            percents.contains(item.path) && item.state != ItemState::Failed) {
+            item.diskPercent = percents.value(item.path);
+            item.lines.append(Text::tr("Longhorn disk: %L1 % used").arg(*item.diskPercent));
+        }
         if (drawn.host != machine.host) {
             item.detail = Text::tr("belongs on %1").arg(machine.host.host);
             item.problem = CanvasLook::Problem::Warning;

@@ -89,13 +89,15 @@ private:
     [[nodiscard]] Stroke strokeOf(const SceneLine &line) const
     {
         const bool isSelected = m_options.selected.contains(line.path);
-        const bool isPlanned = line.lane && line.points.size() == 2 && !line.junction
-            && m_scene.items.at(line.from).state == ItemState::Planned;
-        return {m_items.colors().ink(line.hue),
+        // Other lines of machines share their path, so they cannot show one machine's state.
+        const bool isOwn = line.lane && line.points.size() == 2 && !line.junction;
+        const ItemState state = isOwn ? m_scene.items.at(line.from).state : ItemState::Drawn;
+        const DiagramColors &colors = m_items.colors();
+        return {state == ItemState::Failed ? colors.palette.error : colors.ink(line.hue),
             isSelected          ? m_items.atLeast(4, 4)
                 : line.isDashed ? 1.5
                                 : m_items.atLeast(m_options.zoom < 0.5 ? 1 : 1.5, 2),
-            line.isDashed || isPlanned};
+            line.isDashed || state == ItemState::Planned || state == ItemState::Failed};
     }
 
     void drawLine(const SceneLine &line)

@@ -7,8 +7,6 @@
 
 #include <QLocale>
 
-#include <ranges>
-
 namespace castello {
 
 using namespace Qt::StringLiterals;
@@ -17,29 +15,6 @@ using CanvasLook::Mark;
 using CanvasLook::Problem;
 using CanvasLook::Shape;
 using CanvasLook::Tone;
-
-namespace {
-
-constexpr double kCardRadius = 10;
-constexpr double kPanelRadius = 14;
-constexpr double kReadable = 12; ///< pixels, for names from afar
-constexpr double kIllegible = 6.5; ///< pixels
-constexpr double kFarCard = 14; ///< pixels; a lower card is a plain box
-
-QRectF squareAt(const QPointF &center, double side)
-{
-    return {center - QPointF(side, side) / 2, QSizeF(side, side)};
-}
-
-/// A machine says what happens to it, unless it just runs.
-QString secondLineOf(const CanvasItem &item)
-{
-    const bool isAsUsual = item.state == ItemState::Drawn || item.state == ItemState::Running
-        || item.state == ItemState::Drifted;
-    return item.kind != ItemKind::Machine || isAsUsual ? item.detail : toText(item.state);
-}
-
-} // namespace
 
 ItemDrawer::ItemDrawer(Surface &surface, const DrawOptions &options)
     : m_surface(surface)
@@ -51,6 +26,21 @@ ItemDrawer::ItemDrawer(Surface &surface, const DrawOptions &options)
 double ItemDrawer::atLeast(double pixels, double length) const
 {
     return std::max(length, pixels / m_options.zoom);
+}
+
+QRectF ItemDrawer::squareAt(const QPointF &center, double side)
+{
+    return {center - QPointF(side, side) / 2, QSizeF(side, side)};
+}
+
+bool ItemDrawer::hasMeters(const CanvasItem &item)
+{
+    return item.capacity.size() > 1 && item.capacity.first().isKnown;
+}
+
+bool ItemDrawer::hasTroubleSign(const CanvasItem &item) const
+{
+    return isTrouble(item.state) && (item.shape == Shape::Endpoint || m_options.zoom < 0.5);
 }
 
 void ItemDrawer::draw(const CanvasItem &item)
@@ -65,7 +55,7 @@ void ItemDrawer::draw(const CanvasItem &item)
     case Shape::Network:
         return drawNetwork(item);
     case Shape::Endpoint:
-        return drawPill(item.area, m_options.zoom < 0.55 ? u"API"_s : item.title, item.hue);
+        return drawPill(item.area, m_options.zoom < kPillZoom ? u"API"_s : item.title, item.hue);
     case Shape::Note:
         return drawNote(item);
     case Shape::Frame:
@@ -86,11 +76,11 @@ void ItemDrawer::drawName(const QRectF &room,
     if (text.isEmpty()) {
         return;
     }
-    if (!m_isDetailed) {
-        const double fitting = std::min(
-            room.height() * 0.9, lettering.size * room.width() / textWidth(text, lettering));
-        lettering.size = std::min(atLeast(kReadable, lettering.size), fitting);
-    }
+    const double fitting
+        = std::min(room.height() * 0.9, lettering.size * room.width() / textWidth(text, lettering));
+    const bool isSmallPrint = m_isDetailed && lettering.size < kNameText.size;
+    lettering.size = std::min(atLeast(isSmallPrint ? kReadableDetail : kReadable, lettering.size),
+        m_isDetailed ? std::max(fitting, lettering.size) : fitting);
     if (lettering.size * m_options.zoom >= kIllegible) {
         m_surface.text(room, text, lettering, color, alignment);
     }
@@ -118,77 +108,6 @@ void ItemDrawer::drawPill(const QRectF &area, const QString &text, Hue hue)
 {
     m_surface.box(area, area.height() / 2, m_colors.tint(hue));
     drawName(area.adjusted(6, 0, -6, 0), text, kLabelText, m_colors.ink(hue), Qt::AlignHCenter);
-}
-
-/// The icon, the title, the detail and the mark of the state. From afar the icon makes way first.
-void ItemDrawer::drawHeading(const CanvasItem &item, QRectF room)
-{
-    const StateLook look = lookOf(item.state);
-    const QRectF whole = room;
-    if (look.mark != Mark::None) {
-        const double side = std::min(atLeast(9, 12), 20.0);
-        // The mark grows around its centre, which keeps it clear of the name.
-        const QPointF center(
-            room.right() - 14, m_isDetailed ? room.center().y() - 10 : room.center().y());
-        drawMark(m_surface,
-            look.mark,
-            m_colors.tone(look.tone),
-            squareAt(center, side),
-            m_options.spinnerAngle);
-    }
-    room.adjust(10, 0, look.mark == Mark::None ? -8 : -kMarkRoom, 0);
-    const double needed = textWidth(item.title, {atLeast(kReadable - 1.5, kNameText.size), true});
-    if (m_isDetailed || needed + kTextInset - 10 <= room.width()) {
-        drawTile(squareAt({room.left() + 16, room.center().y()}, 32), item);
-        room.setLeft(whole.left() + kTextInset);
-    }
-    if (m_isDetailed) {
-        room = {room.left(), room.center().y() - 18, room.width(), 18};
-        const bool isWarned = item.kind == ItemKind::Machine && item.problem >= Problem::Warning;
-        drawDetail({room.left(), room.bottom(), whole.right() - 12 - room.left(), 18},
-            secondLineOf(item),
-            isWarned ? m_colors.palette.warning : m_colors.palette.textMuted);
-    }
-    drawName(room, item.title, kNameText, m_colors.palette.text);
-}
-
-void ItemDrawer::drawCard(const CanvasItem &item)
-{
-    const StateLook look = lookOf(item.state);
-    if (kCardHeight * m_options.zoom < kFarCard) {
-        const bool isLoud = isTrouble(item.state) || m_options.selected.contains(item.path);
-        const QColor color
-            = look.tone == Tone::Neutral ? DiagramColors::tile(item.hue) : m_colors.tone(look.tone);
-        m_surface.box(item.area, 0, isLoud ? color : mixed(m_colors.panel, color, 0.55));
-        return;
-    }
-    const bool isMarked = isTrouble(item.state) || look.tone == Tone::Pending || look.isDashed;
-    m_surface.box(item.area,
-        kCardRadius,
-        isTrouble(item.state) ? mixed(m_colors.card, m_colors.tone(look.tone), 0.08)
-                              : m_colors.card,
-        {isMarked ? m_colors.tone(look.tone) : m_colors.border,
-            isMarked ? 2.0 : 1.0,
-            look.isDashed});
-
-    QRectF heading = item.area;
-    if (m_isDetailed) {
-        heading.setHeight(kCardHeight);
-        double right = heading.right() - kMarkRoom - 4;
-        for (const Badge &badge : item.badges | std::views::reverse) {
-            const double width = pillWidth(badge.text);
-            drawPill({right - width, heading.center().y() - kPillHeight / 2, width, kPillHeight},
-                badge.text,
-                badge.hue);
-            right -= width + 8;
-        }
-        const QRectF footer(heading.left() + 12, heading.bottom() - 4, heading.width() - 24, 20);
-        drawDetail(footer,
-            item.footer.isEmpty() ? QString() : Text::tr("Longhorn disk"),
-            m_colors.palette.textMuted);
-        drawDetail(footer, item.footer, m_colors.ink(Hue::Teal), Qt::AlignRight);
-    }
-    drawHeading(item, heading);
 }
 
 void ItemDrawer::drawArea(const CanvasItem &item)
@@ -221,8 +140,9 @@ void ItemDrawer::drawArea(const CanvasItem &item)
 
 void ItemDrawer::drawMeter(const QRectF &room, const QString &label, const Capacity &capacity)
 {
-    const QColor used = capacity.isExceeded || capacity.percent > 85 ? m_colors.palette.warning
-                                                                     : m_colors.palette.ok;
+    const QColor used = capacity.isExceeded || capacity.percent > kTightPercent
+        ? m_colors.palette.warning
+        : m_colors.palette.ok;
     drawDetail(room, label, m_colors.palette.textMuted);
     drawDetail(room,
         Text::tr("%L1 %").arg(capacity.percent),
@@ -247,14 +167,39 @@ void ItemDrawer::drawHost(const CanvasItem &item)
         {isUnwell ? m_colors.tone(lookOf(item.state).tone) : m_colors.border,
             isUnwell ? 2.0 : 1.0,
             item.path.isEmpty()});
+    if (item.state == ItemState::Failed) {
+        drawFailureBanner(item);
+        return;
+    }
     const QRectF header(item.area.left() + 2, item.area.top(), item.area.width() - 4, kHostHeader);
     drawHeading(item, header);
-    if (m_isDetailed && item.capacity.size() > 1 && item.capacity.first().isKnown) {
+    if (m_isDetailed && hasMeters(item)) {
         const QRectF meter(
             header.right() - kMarkRoom - kMeterWidth + 8, header.top() + 13, kMeterWidth - 10, 18);
         drawMeter(meter, u"CPU"_s, item.capacity.at(0));
         drawMeter(meter.translated(0, 18), u"RAM"_s, item.capacity.at(1));
     }
+}
+
+/// Replaces the heading of a host, whose figures are outdated then.
+void ItemDrawer::drawFailureBanner(const CanvasItem &item)
+{
+    const QColor fill = m_colors.palette.error;
+    const QColor ink = m_colors.palette.onAccent;
+    QRectF room(item.area.topLeft(), QSizeF(item.area.width(), kHostHeader - 8));
+    m_surface.box(room, kPanelRadius, fill);
+    m_surface.box(room.adjusted(0, kPanelRadius, 0, 0), 0, fill);
+    const QRectF tile = squareAt({room.left() + 28, room.center().y()}, 32);
+    m_surface.box(tile, 8, ink);
+    m_surface.icon(tile.adjusted(6, 6, -6, -6), u"power"_s, fill);
+    room.adjust(kTextInset + 2, 0, -14, 0);
+    const QString state = toText(item.state);
+    const double stateWidth = textWidth(state, {atLeast(kReadable, kLabelText.size), true});
+    if (m_options.zoom >= kPillZoom) {
+        drawName(room, state, kLabelText, ink, Qt::AlignRight);
+        room.setRight(room.right() - stateWidth - 8);
+    }
+    drawName(room, item.title, kNameText, ink);
 }
 
 void ItemDrawer::drawCounter(const CanvasItem &item)
@@ -285,17 +230,32 @@ void ItemDrawer::drawCounter(const CanvasItem &item)
 void ItemDrawer::drawRow(const CanvasItem &item)
 {
     m_surface.box(item.extent, kCardRadius, m_colors.wash(item.hue));
-    const QRectF room(item.area.left() + 12, item.area.top() + 9, item.area.width() - 14, 18);
+    const QRectF room(item.area.left() + 12,
+        item.area.top() + 9,
+        item.area.width() - (m_isDetailed ? 14 : 18),
+        18);
     drawName(m_isDetailed ? room : room.adjusted(0, -2, 0, 12),
         item.title,
         kNameText,
         item.hue == Hue::Slate ? m_colors.palette.text : m_colors.ink(item.hue));
-    drawDetail(room.translated(0, 18), item.detail, m_colors.palette.textMuted);
-    drawName(room.translated(0, m_isDetailed ? 35 : 32),
-        item.footer,
-        kDetailText,
-        item.footerTone == Tone::Neutral ? m_colors.palette.textMuted
-                                         : m_colors.tone(item.footerTone));
+    const auto drawLine = [&](double y, const QString &text, Tone tone) {
+        drawName(room.translated(0, y),
+            text,
+            kDetailText,
+            tone == Tone::Neutral ? m_colors.palette.textMuted : m_colors.tone(tone));
+    };
+    // A remark takes the place of the last line above the counter.
+    const bool hasRemark = !item.remark.isEmpty();
+    if (hasRemark && item.footer.isEmpty() && m_isDetailed) {
+        drawLine(18, item.remark, item.remarkTone);
+    } else {
+        drawDetail(room.translated(0, 18), item.detail, m_colors.palette.textMuted);
+    }
+    if (!item.footer.isEmpty()) {
+        drawLine(m_isDetailed ? 35 : 32,
+            hasRemark ? item.remark : item.footer,
+            hasRemark ? item.remarkTone : item.footerTone);
+    }
     if (item.count) {
         drawCounter(item);
     }
@@ -307,10 +267,13 @@ void ItemDrawer::drawNetwork(const CanvasItem &item)
     m_surface.box({item.area.left(), y - 2, item.area.width(), 4}, 2, m_colors.ink(item.hue));
     const QRectF room(item.extent.left(), y - 24, item.extent.width(), 22);
     drawName(room, item.title, kNameText, m_colors.ink(item.hue));
-    const QRectF beside = room.adjusted(textWidth(item.title, kNameText) + 10, 0, 0, 0);
-    const bool fitsBeside = textWidth(item.detail, kDetailText) <= beside.width();
-    drawDetail(
-        fitsBeside ? beside : room.translated(0, 25), item.detail, m_colors.palette.textMuted);
+    const double title = textWidth(item.title, kNameText);
+    const bool fitsBeside = title + 10 + textWidth(item.detail, kDetailText) <= room.width();
+    const double growth = title * (atLeast(kReadable, kNameText.size) / kNameText.size - 1);
+    drawDetail(fitsBeside ? room.adjusted(title + 10, 0, 0, 0).translated(growth, 0)
+                          : room.translated(0, 25),
+        item.detail,
+        m_colors.palette.textMuted);
 }
 
 void ItemDrawer::drawNote(const CanvasItem &item)
@@ -361,13 +324,14 @@ void ItemDrawer::drawSigns(const CanvasItem &item)
             {},
             {m_colors.palette.accent, width});
     }
-    const bool isFarTrouble
-        = isTrouble(item.state) && (item.shape == Shape::Endpoint || m_options.zoom < 0.5);
+    const bool isFarTrouble = hasTroubleSign(item);
     if (item.problem == Problem::None && !isFarTrouble) {
         return;
     }
-    const QRectF sign = squareAt(
-        item.area.topRight() + QPointF(-4, item.shape == Shape::Network ? 24 : 2), atLeast(15, 18));
+    const QRectF sign = squareAt(item.area.topRight()
+            + (item.shape == Shape::Endpoint ? QPointF(2, -4)
+                                             : QPointF(-4, item.shape == Shape::Network ? 24 : 2)),
+        atLeast(15, 18));
     if (isFarTrouble) {
         const StateLook look = lookOf(item.state);
         m_surface.box(sign, sign.width() / 2, m_colors.card);

@@ -7,7 +7,7 @@
 
 namespace castello {
 
-/// Draws single items with as much detail as the zoom allows.
+/// Draws single items with as much detail as the zoom allows. carddrawing.cpp has the cards.
 class ItemDrawer
 {
 public:
@@ -28,16 +28,36 @@ public:
     [[nodiscard]] double atLeast(double pixels, double length) const;
 
 private:
+    static constexpr double kCardRadius = 10;
+    static constexpr double kPanelRadius = 14;
+    static constexpr double kReadable = 12; ///< pixels, for names from afar
+    static constexpr double kReadableDetail = 10; ///< pixels
+    static constexpr double kIllegible = 6.5; ///< pixels
+    static constexpr double kFarCard = 14; ///< pixels; a lower card is a plain box
+    static constexpr double kPillZoom = 0.55; ///< below it, the text of a pill is illegible
+    static constexpr int kTightPercent = 85; ///< a fuller bar is amber
+
+    [[nodiscard]] static QRectF squareAt(const QPointF &center, double side);
+    [[nodiscard]] static bool hasMeters(const CanvasItem &item);
+    /// Whether drawSigns marks its trouble, with a sign that is larger than the card's own mark.
+    [[nodiscard]] bool hasTroubleSign(const CanvasItem &item) const;
+
     void drawArea(const CanvasItem &item);
     void drawHost(const CanvasItem &item);
+    void drawFailureBanner(const CanvasItem &item);
     void drawMeter(const QRectF &room, const QString &label, const Capacity &capacity);
     void drawRow(const CanvasItem &item);
     void drawCounter(const CanvasItem &item);
     void drawNetwork(const CanvasItem &item);
     void drawCard(const CanvasItem &item);
+    void drawDisk(const CanvasItem &item);
+    void drawPills(const CanvasItem &item);
+    [[nodiscard]] QRectF roomForPills(const CanvasItem &item) const;
+    [[nodiscard]] std::optional<QRectF> remarkArea(const CanvasItem &item) const;
     void drawNote(const CanvasItem &item);
     void drawFrame(const CanvasItem &item);
     void drawHeading(const CanvasItem &item, QRectF room);
+    void drawSecondLine(const CanvasItem &item, const QRectF &room);
     void drawTile(const QRectF &area, const CanvasItem &item);
     void drawPill(const QRectF &area, const QString &text, CanvasLook::Hue hue);
     void drawDetail(const QRectF &room,

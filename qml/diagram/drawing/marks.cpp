@@ -47,6 +47,30 @@ QPainterPath arc(double x, double y, double radius, double from, double length)
     return path;
 }
 
+/// All paths must run clockwise. The holes are reversed, so that every fill rule leaves them empty.
+QPainterPath withHoles(QPainterPath path, std::initializer_list<QPainterPath> holes)
+{
+    for (const QPainterPath &hole : holes) {
+        path.addPath(hole.toReversed());
+    }
+    return path;
+}
+
+QPainterPath crossOutline()
+{
+    QPolygonF outline;
+    for (int arm = 0; arm < 4; ++arm) {
+        outline += QTransform()
+                       .translate(8, 8)
+                       .rotate(45 + 90 * arm)
+                       .map(QPolygonF(QList<QPointF> {{-1, -5}, {1, -5}, {1, -1}}));
+    }
+    QPainterPath path;
+    path.addPolygon(outline);
+    path.closeSubpath();
+    return path;
+}
+
 /// On a square of kSide.
 struct Figure
 {
@@ -73,9 +97,14 @@ Figure figureOf(CanvasLook::Mark mark, double angle)
     case Mark::HalfDisc:
         return {arc(8, 8, 5, 90, 180), circle(8, 8, 5), 2};
     case Mark::Triangle:
-        return {polygon({{8, 1.5}, {15, 14}, {1, 14}})};
-    case Mark::Square:
-        return {polygon({{2.5, 2.5}, {13.5, 2.5}, {13.5, 13.5}, {2.5, 13.5}})};
+        return {withHoles(polygon({{8, 0.5}, {16, 15}, {0, 15}}),
+            {polygon({{7, 5.5}, {9, 5.5}, {9, 10.5}, {7, 10.5}}),
+                polygon({{7, 11.7}, {9, 11.7}, {9, 13.5}, {7, 13.5}})})};
+    case Mark::Square: {
+        QPainterPath square;
+        square.addRoundedRect(1, 1, 14, 14, 2.5, 2.5);
+        return {withHoles(square, {crossOutline()})};
+    }
     case Mark::Diamond:
         return {polygon({{8, 0.5}, {15.5, 8}, {8, 15.5}, {0.5, 8}})};
     case Mark::Pause:

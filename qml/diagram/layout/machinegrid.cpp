@@ -15,11 +15,11 @@ constexpr double kLanePitch = 14; ///< between the parallel lines to different n
 constexpr double kJogPitch = 6;
 constexpr double kHostGap = 16;
 constexpr double kHostInset = 12;
-constexpr double kBandInset = 18;
+constexpr double kBandInset = 14;
 constexpr double kBandGap = 10;
 constexpr double kSmallestBand = 100;
-constexpr double kDiskLine = 24;
-constexpr double kNetworkPitch = 48;
+constexpr double kDiskLine = 30;
+constexpr double kNetworkPitch = 46;
 constexpr double kRegionHeader = 48;
 constexpr double kAreaInset = 12;
 

@@ -13,7 +13,7 @@ namespace {
 
 constexpr double kFrameTop = 88;
 constexpr double kFrameInset = 28;
-constexpr double kFrameFooter = 40;
+constexpr double kFrameFooter = 32;
 constexpr double kFirstRow = kFrameTop + 32;
 constexpr double kRowPitch = 100;
 constexpr double kColumnGap = 40;

@@ -3,6 +3,7 @@
 #include "tests/acceptance/window/windowdriver.h"
 
 #include "app/widgets/style/appstyle.h"
+#include "app/window/workbench.h"
 #include "model/castle/machine.h"
 #include "tests/support/panels.h"
 #include "tests/support/platform.h"
@@ -84,6 +85,8 @@ WindowDriver::WindowDriver()
     m_window->setGeometry(0, 0, 1440, 900);
     m_window->show();
     m_window->begin({});
+    // The screen of the tests can be so narrow that the palette starts closed.
+    m_window->findChild<Workbench *>()->reveal(u"palette"_s);
     m_window->activateWindow();
     [[maybe_unused]] const bool isReady
         = QTest::qWaitForWindowActive(m_window.get()) && waitForPanels(m_window.get());

@@ -20,6 +20,7 @@ castello_add_test(tst_palette LINK castello_theme)
 castello_add_test(tst_counterparts LINK castello_window)
 castello_add_test(tst_cutlabels LINK castello_window)
 castello_add_test(tst_designmode LINK castello_window)
+castello_add_test(tst_guidance LINK castello_window)
 
 # For the documentation: ./dev screenshots
 castello_add_executable(castello-pictures castello-pictures.cpp ../providers/proxmox/providerpicture.cpp)

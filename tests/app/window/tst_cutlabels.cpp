@@ -75,7 +75,8 @@ private Q_SLOTS:
         workspace->selection.select(u"groups.worker.machines.worker-1"_s);
 
         auto *workbench = window->findChild<Workbench *>();
-        QStringList cut;
+        QVERIFY(test::waitForPanels(window));
+        QStringList cut = test::cutLabelsIn(window); // with the closed sidebar, if it is narrow
         for (const QString &id : Workbench::panelIds()) {
             workbench->reveal(id);
             QTRY_VERIFY(

@@ -1,8 +1,11 @@
 // SPDX-FileCopyrightText: 2026 The Castello developers
 // SPDX-License-Identifier: Apache-2.0
+#include "app/panels/inspector/deployedfields.h"
 #include "app/widgets/codeview.h"
 #include "app/widgets/style/appstyle.h"
 #include "backends/engine/workflow/deployedsnapshot.h"
+#include "model/castle/machine.h"
+#include "model/edit/rename.h"
 #include "model/preview/preview.h"
 #include "qml/canvas/models/paletteentries.h"
 #include "tests/support/panels.h"
@@ -13,6 +16,8 @@
 #include <QLabel>
 #include <QObject>
 #include <QPushButton>
+#include <QRegularExpression>
+#include <QSignalSpy>
 #include <QTest>
 #include <QWidget>
 
@@ -36,6 +41,28 @@ class TestDesignMode : public QObject
     void set(const QString &path, const QString &value)
     {
         QVERIFY(session().change({path, {{path, value}}}));
+    }
+    /// Makes the open castle the deployed one, and selects one of its items.
+    Castle pretendDeployed(const QString &item)
+    {
+        Workspace *workspace = m_stage->window->workspace();
+        const Castle castle = session().castle();
+        writeDeployedSnapshot(
+            workspace->access.journalFolder(), previewOf(castle, session().text()).files)
+            .value();
+        // The monitor would look at the lab, and find no cluster.
+        workspace->run.disconnect(&workspace->monitor);
+        workspace->live.disconnect(&workspace->monitor);
+        workspace->monitor.poller().disconnect(&workspace->monitor);
+        WorldView world;
+        world.ownership.ours.insert(machinesOf(castle).first().id, {});
+        workspace->live.publish({world});
+        workspace->live.setDeployed(castle);
+        const QSignalSpy read(
+            m_stage->window->findChild<DeployedFields *>(), &DeployedFields::changed);
+        workspace->selection.select(item);
+        std::ignore = QTest::qWaitFor([&read] { return !read.isEmpty(); });
+        return castle;
     }
 
 private Q_SLOTS:
@@ -87,6 +114,41 @@ private Q_SLOTS:
         QCOMPARE(find<QLabel>("formError")->text(), QString());
         find<QPushButton>("formAccept")->click();
         QVERIFY(session().castle().charts.first().values.find(u"config", u"a"));
+    }
+
+    void anEditedFieldNamesItsDeployedValue()
+    {
+        const Castle deployed = pretendDeployed(u"groups.worker"_s);
+        QCOMPARE(find("revert.cores"), nullptr);
+        set(u"groups.worker.cores"_s, u"11"_s);
+        QCOMPARE(find<QLabel>("deployed.cores")->text(),
+            u"was %1"_s.arg(deployed.findGroup(u"worker"_s)->cores));
+        find<QPushButton>("revert.cores")->click();
+        QVERIFY(session().castle() == deployed);
+        QVERIFY(!find("revert.cores")->isVisible());
+    }
+
+    void revertKeepsCommasInValues()
+    {
+        set(u"apps.shop"_s, u"{image: 'shop:1', env: {DSN: 'host=db,port=5432'}}"_s);
+        const Castle deployed = pretendDeployed(u"apps.shop"_s);
+        set(u"apps.shop.env.DSN"_s, u"other"_s);
+        find<QPushButton>("revert.env")->click();
+        QVERIFY(session().castle() == deployed);
+    }
+
+    void revertIsNotOfferedWhereItWouldBreakTheCastle()
+    {
+        set(u"apps.shop"_s, u"{image: 'shop:1'}"_s);
+        pretendDeployed(u"apps.shop"_s);
+        set(u"apps.shop.volumes"_s, u"{data: {size: 1GiB, mountPath: /data}}"_s);
+        const QRegularExpression reverts(u"^revert\\."_s);
+        QCOMPARE(m_stage->window->findChildren<QWidget *>(reverts).size(), 0);
+
+        m_stage->window->workspace()->selection.select(u"groups.worker"_s);
+        QVERIFY(
+            session().change(renameItem(session().castle(), u"networks.lan"_s, u"home"_s)->change));
+        QCOMPARE(m_stage->window->findChildren<QWidget *>(reverts).size(), 0);
     }
 
     void editsAreDiscardedOneByOne()

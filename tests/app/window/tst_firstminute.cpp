@@ -223,7 +223,7 @@ private Q_SLOTS:
         workspace().selection.clear();
         QTest::mouseClick(drawing(), Qt::LeftButton, {}, pointOn(kHost));
         QTRY_VERIFY(see(u"cause.host/home/pve"_s) || see(u"cause.provider/home"_s));
-        CASTELLO_SAYS(test::labelsIn(see(u"health"_s)), u"is the cause of");
+        CASTELLO_SAYS(test::labelsIn(see(u"health"_s)), u"other item");
         m_stage->window->findChild<Workbench *>()->reveal(u"drills"_s);
         awaitReport(u"etcd members: no quorum for"_s);
         QTRY_COMPARE(canvas().attentionCount(), 0);

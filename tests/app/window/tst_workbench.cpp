@@ -91,6 +91,39 @@ private Q_SLOTS:
             code->viewport()->height() / qobject_cast<const CodeView *>(code)->rowHeight(), 30);
     }
 
+    void aNarrowWindowStartsWithTheRail()
+    {
+        QVERIFY(QTest::qWaitForWindowActive(m_stage->window.get()));
+        QVERIFY(test::waitForPanels(m_stage->window.get()));
+        QVERIFY(!find("rail")->isVisible());
+        m_stage->window->resize(1366, 768);
+        QTRY_COMPARE(shownPanels(), u"inspector"_s);
+        QCOMPARE_GT(workbench()->canvas()->width(), 950);
+
+        QTest::mouseClick(find("rail.note"), Qt::LeftButton);
+        QCOMPARE(shownPanels(), u"palette inspector"_s);
+        QVERIFY(!find("rail")->isVisible());
+        QVERIFY(find("paletteTile.note")->hasFocus());
+        QVERIFY(!find("paletteTile.note")->visibleRegion().isEmpty());
+
+        QTest::mouseClick(find("closeSidebar"), Qt::LeftButton);
+        m_stage->window->resize(1920, 1080); // the user's choice counts at every width
+        QVERIFY(m_stage->restart());
+        QCOMPARE(shownPanels(), u"inspector"_s);
+    }
+
+    void theRailWorksByKeyboard()
+    {
+        QVERIFY(QTest::qWaitForWindowActive(m_stage->window.get()));
+        QVERIFY(test::waitForPanels(m_stage->window.get()));
+        trigger("view.palette");
+        trigger("go.canvas");
+        trigger("go.next");
+        QVERIFY(find("rail.find")->hasFocus());
+        QTest::keyClick(find("rail.find"), Qt::Key_Return);
+        QVERIFY(find("paletteSearch")->hasFocus());
+    }
+
     void aFittedDiagramGrowsWithTheWindow()
     {
         QVERIFY(test::waitForPanels(m_stage->window.get()));

@@ -246,6 +246,21 @@ private Q_SLOTS:
         QCOMPARE(healthOf(seen, findWorkload(seen, u"db"_s).value()).reason, u"MachineDown"_s);
     }
 
+    void promisesNoNewPodWhereAVolumeHoldsItBack()
+    {
+        ObservedCastle seen = atNoon();
+        seen.objects[Watched::KubernetesNodes][u"oak"_s]
+            = objectOf("status: {conditions: [{type: Ready, status: Unknown}]}");
+        Workload workload;
+        workload.type = u"Deployment"_s;
+        workload.pods = {objectOf("spec: {nodeName: oak}")};
+        workload.object = objectOf("spec: {replicas: 1}");
+        CASTELLO_SAYS(healthOf(seen, workload).diagnosis.remedy.text, u"after five minutes");
+        workload.object = objectOf(
+            "spec: {replicas: 1, template: {spec: {volumes: [{persistentVolumeClaim: {}}]}}}");
+        CASTELLO_SAYS(healthOf(seen, workload).diagnosis.remedy.text, u"does not move by itself");
+    }
+
     void warnsOfTheLastGoodReplica()
     {
         ObservedCastle seen = atNoon();

@@ -48,6 +48,25 @@ private Q_SLOTS:
             after(next, HealthState::Healthy, 90'000, at(80'000)).items.first().since, at(80'000));
     }
 
+    void aNewMeasurementDoesNotRestartTheHealthyTime()
+    {
+        const HealthReport first = after({}, HealthState::Healthy, 0);
+        const HealthItem fill {HealthKind::Disk, u"web/data"_s, u"PersistentVolumeClaim"_s};
+        const HealthReport next = nextReport(first, {first.items.first(), fill}, at(7200));
+        QCOMPARE(next.summary(), u"Everything has been healthy for at least 2 h 0 min."_s);
+    }
+
+    void aReplacementPodKeepsTheRootCause()
+    {
+        HealthItem item {HealthKind::Workload, u"web/shop"_s, u"Deployment"_s};
+        HealthItem failed = item;
+        failed.state = HealthState::Failed;
+        failed.downMachines = {u"oak"_s};
+        item.state = HealthState::Progressing;
+        const HealthReport report = nextReport(nextReport({}, {failed}, at(0)), {item}, at(5));
+        QCOMPARE(report.items.first().downMachines, failed.downMachines);
+    }
+
     void bearsNoEndlessProgressFromCronToCron()
     {
         HealthReport report = after({}, HealthState::Progressing, 0);

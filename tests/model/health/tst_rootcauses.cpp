@@ -48,6 +48,16 @@ private Q_SLOTS:
         QCOMPARE(groups.join(u';'), u"pve1 cp-1 etcd api;cp-2 wiki;crashing"_s);
     }
 
+    void aFailedWorkloadExplainsTheHealthCheckOfItsKustomization()
+    {
+        const HealthItem workload = failed(HealthKind::Workload, u"wiki"_s, {u"apps.wiki"_s});
+        HealthItem flux = failed(HealthKind::Flux, u"app-wiki"_s, {u"apps.wiki"_s});
+        flux.reason = u"BuildFailed"_s;
+        QCOMPARE(rootCausesOf({workload, flux}).size(), 2);
+        flux.reason = u"HealthCheckFailed"_s;
+        QCOMPARE(rootCausesOf({workload, flux}).size(), 1);
+    }
+
     void backupsAreAsOldAsTheOldestOne()
     {
         const QDateTime now = QDateTime::fromSecsSinceEpoch(1'800'000'000);

@@ -197,7 +197,7 @@ void TestCanvas::emptyCastleSaysWhatToDo()
         open->mapToScene({open->width() / 2, open->height() / 2}).toPoint());
     QCOMPARE(wanted.size(), 1);
     stage.session.start(sampleCastleText());
-    QTRY_VERIFY(!stage.item(u"emptyState"_s)->isVisible());
+    QTRY_COMPARE(stage.item(u"emptyState"_s), nullptr);
 }
 
 void TestCanvas::aTextThatCannotBeReadLeadsToItsProblems()
@@ -316,6 +316,7 @@ void TestCanvas::everyStateHasItsSign()
     QFETCH(Theme::Scheme, scheme);
     Theme::instance()->setScheme(scheme);
     CanvasStage stage(sampleCastleText());
+    stage.widget.resize(1900, 900); // for a legend with twelve entries
     stage.model.stepGroup(u"groups.worker"_s, 8);
     stage.model.stepGroup(u"groups.controlplane"_s, 1);
     showEveryState(stage.live, stage.session.castle());
@@ -350,6 +351,8 @@ void TestCanvas::theLegendLeavesRoomForTheDrawing()
     const QPointF drawing = stage.model.viewport()->toView(stage.model.bounds().topLeft());
     QVERIFY2(drawing.y() > legend->mapToScene({0, legend->height()}).y(),
         qPrintable(QString::number(drawing.y())));
+    stage.widget.resize(600, 400); // on a second line, it would cover the drawing
+    QTRY_VERIFY(!legend->isVisible());
 }
 
 /// Two hundred machines, and an event loop that turns between any two events.

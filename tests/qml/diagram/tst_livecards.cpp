@@ -1,0 +1,136 @@
+// SPDX-FileCopyrightText: 2026 The Castello developers
+// SPDX-License-Identifier: Apache-2.0
+// What the cards of a deployed castle say about edits, disks and failures.
+#include "model/castle/machine.h"
+#include "qml/diagram/drawing/drawscene.h"
+#include "qml/diagram/scenebuilder.h"
+#include "tests/support/castlebuilder.h"
+
+#include <QTest>
+
+namespace tst_livecards {
+
+using namespace castello;
+using namespace Qt::StringLiterals;
+
+namespace {
+
+const QString kWorker = u"groups.worker.machines.worker-1"_s;
+
+struct Recording : Surface
+{
+    void box(const QRectF &, double, const QColor &, const Stroke &) override { }
+    void line(const QList<QPointF> &, const Stroke &) override { }
+    void shape(const QPainterPath &, const QColor &, const Stroke &) override { }
+    void icon(const QRectF &, const QString &, const QColor &) override { }
+    void text(
+        const QRectF &, const QString &text, Lettering, const QColor &, Qt::AlignmentFlag) override
+    {
+        texts.append(text);
+    }
+
+    QStringList texts;
+};
+
+/// A castle whose machines all run.
+struct Cluster
+{
+    Cluster()
+    {
+        castle.apps[u"blog"_s].image = u"blog:1"_s;
+        castle.groups[0].hosts
+            = {{u"home"_s, u"pve"_s}, {u"home"_s, u"pve2"_s}, {u"home"_s, u"pve3"_s}};
+        for (const Machine &machine : machinesOf(castle)) {
+            ObservedVm &vm = world.ownership.ours[machine.id];
+            vm.host = machine.host;
+            vm.isRunning = true;
+            world.world.machines[machine.id].isReady = true;
+        }
+        observe({});
+        live.setDeployed(castle);
+    }
+
+    void observe(QList<HealthItem> items)
+    {
+        ClusterSnapshot snapshot {world};
+        addCardFacts(snapshot, items);
+        items.removeIf([](const HealthItem &item) { return !item.needsAttention(); });
+        snapshot.troubles = troubleStates(items, castle);
+        live.publish(snapshot);
+    }
+
+    [[nodiscard]] Scene scene() const { return buildScene({castle, {}, live, {}}); }
+
+    [[nodiscard]] QStringList textsAt(double zoom) const
+    {
+        Recording surface;
+        drawScene(surface, scene(), {.zoom = zoom});
+        return surface.texts;
+    }
+
+    Castle castle = test::CastleBuilder().castle();
+    WorldView world;
+    LiveState live;
+};
+
+QList<QRectF> areasOf(const Scene &scene)
+{
+    QList<QRectF> areas;
+    std::ranges::transform(scene.items, std::back_inserter(areas), &CanvasItem::area);
+    return areas;
+}
+
+} // namespace
+
+class TestLiveCards : public QObject
+{
+    Q_OBJECT
+private Q_SLOTS:
+    void aCardNamesItsEditAndNothingMoves()
+    {
+        Cluster cluster;
+        cluster.castle.apps[u"blog"_s].replicas = 2;
+        cluster.live.setDeployed(cluster.castle);
+        const Scene before = cluster.scene();
+        cluster.castle.apps[u"blog"_s].replicas = 3;
+        QVERIFY(cluster.textsAt(1).contains(u"replicas 2 → 3"));
+        QVERIFY(cluster.textsAt(0.6).contains(u"replicas 2 → 3"));
+        QCOMPARE(areasOf(cluster.scene()), areasOf(before));
+    }
+
+    void aGroupWithAFailedMachineClaimsNoRedundancy()
+    {
+        Cluster cluster;
+        QCOMPARE(cluster.textsAt(1).filter(u"can lose").size(), 1);
+        const Scene before = cluster.scene();
+        cluster.observe({{.name = u"controlplane-2"_s,
+            .items = {machinePath(machinesOf(cluster.castle).at(1))},
+            .state = HealthState::Failed}});
+        QCOMPARE(cluster.textsAt(1).filter(u"can lose"), QStringList());
+        QVERIFY(cluster.textsAt(1).contains(u"1 of 3 failed"));
+        QCOMPARE(areasOf(cluster.scene()), areasOf(before));
+        ++cluster.castle.groups[0].cores;
+        QVERIFY(cluster.textsAt(1).contains(u"1 of 3 failed"));
+    }
+
+    void aMachineShowsItsFullestDiskOnlyWhileItIsKnown()
+    {
+        Cluster cluster;
+        QCOMPARE(cluster.scene().find(kWorker)->diskPercent, std::nullopt);
+        const auto disk = [](int percent) {
+            return HealthItem {
+                .kind = HealthKind::Disk, .name = {}, .items = {kWorker}, .usedPercent = percent};
+        };
+        cluster.observe({disk(70), disk(20)});
+        QCOMPARE(cluster.scene().find(kWorker)->diskPercent, 70);
+        cluster.observe(
+            {disk(70), {.name = u"worker-1"_s, .items = {kWorker}, .state = HealthState::Failed}});
+        QCOMPARE(cluster.scene().find(kWorker)->diskPercent, std::nullopt);
+    }
+};
+
+QTEST_MAIN(TestLiveCards)
+
+} // namespace tst_livecards
+
+#include "tst_livecards.moc"
