@@ -19474,6 +19474,10 @@ The key is added to ~/.ssh/known_hosts, and Flux will trust it too.</source>
         <comment>search words</comment>
         <translation type="unfinished"></translation>
     </message>
+    <message>
+        <source>the newest data of volume %1 was on %2, for which no VM was found. Longhorn continues with the older replica on %3</source>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
     <name>castello::TextPanel</name>

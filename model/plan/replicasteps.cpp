@@ -153,11 +153,33 @@ void addLonghornNodeDeletions(PlanDraft &draft)
     }
 }
 
+/// Warns if the replicas that still have a VM all failed before one that has none.
+void addFallbackNote(PlanDraft &draft, const ReplicatedVolume &volume)
+{
+    const auto currentUntil
+        = [](const VolumeReplica &it) { return std::pair(!it.failedAt.isValid(), it.failedAt); };
+    QList<VolumeReplica> replicas = volume.replicas;
+    replicas.removeIf([](const VolumeReplica &it) { return !it.hasData; });
+    std::ranges::sort(replicas, std::greater(), currentUntil);
+    const auto remaining = std::ranges::find_if(replicas,
+        [&draft](const VolumeReplica &it) { return machineWithVm(draft, it.machine).has_value(); });
+    if (remaining != replicas.end() && currentUntil(*remaining) < currentUntil(replicas.first())) {
+        draft.plan.notes.append(
+            Text::tr("the newest data of volume %1 was on %2, for which no VM was found. Longhorn "
+                     "continues with the older replica on %3")
+                .arg(volume.name, replicas.first().machine, remaining->machine));
+    }
+}
+
 void addVolumeLosses(PlanDraft &draft)
 {
     for (const ReplicatedVolume &volume : std::as_const(draft.world.replicas.volumes)) {
-        const QString machines = volume.holders().join(", "_L1);
-        if (!machines.isEmpty() && holdersOf(draft, volume).isEmpty()) {
+        addFallbackNote(draft, volume);
+        QStringList names = volume.holders();
+        const bool hasNoVm = !names.isEmpty() && holdersOf(draft, volume).isEmpty();
+        names.removeIf([&](const QString &it) { return !hasNoVm && !machineWithVm(draft, it); });
+        const QString machines = names.join(", "_L1);
+        if (hasNoVm) {
             draft.plan.notes.append(
                 {Text::tr("the data of volume %1 is only on %2, for which no VM was found")
                         .arg(volume.name, machines),

@@ -16,11 +16,23 @@ namespace {
 /// Source: longhorn-manager 1.12.1, AutoSalvageTimeLimit.
 constexpr qint64 kSalvageSeconds = 60;
 
-/// Whether a disk is ready, by its UUID. Lost disks are left out.
-using DiskStates = QMap<QString, bool>;
+/// Longhorn reports the disk of a lost VM as ready until Kubernetes marks the machine as down, or
+/// until the successor has started and checks it.
+constexpr qint64 kStaleDiskStatusSeconds = 180;
 
-LonghornNode readLonghornNode(
-    const QJsonObject &object, const QMap<QString, QDateTime> &vms, DiskStates &states)
+struct DiskState
+{
+    bool isReady = false;
+    bool isLikelyGone = false; ///< its VM was not found, or has been recreated
+};
+
+/// By UUID. Disks that are known to be lost are left out.
+using DiskStates = QMap<QString, DiskState>;
+
+LonghornNode readLonghornNode(const QJsonObject &object,
+    const QMap<QString, QDateTime> &vms,
+    const QDateTime &now,
+    DiskStates &states)
 {
     const QJsonValue metadata = object[u"metadata"];
     LonghornNode read {metadata[u"name"].toString(),
@@ -31,6 +43,8 @@ LonghornNode readLonghornNode(
     const QDateTime vm = vms.value(read.name);
     read.predatesVm = timeOf(metadata[u"creationTimestamp"]) < vm
         && timeOf(metadata[u"annotations"][kDisksMark]) != vm;
+    const bool isStatusCurrent = vms.contains(read.name)
+        && (!read.predatesVm || vm.secsTo(now) >= kStaleDiskStatusSeconds);
     for (const QString &disk : read.disks.keys()) {
         const QJsonValue status = object[u"status"][u"diskStatus"][disk];
         const ObjectCondition ready = findCondition(status, u"Ready");
@@ -39,19 +53,24 @@ LonghornNode readLonghornNode(
         if (read.predatesVm && ready.reason == u"DiskFilesystemChanged") {
             read.lostDisks.append(disk);
         } else {
+            const bool isReady = ready.isTrue() && read.isReady && isStatusCurrent;
             states.insert(status[u"diskUUID"].toString(),
-                ready.isTrue() && read.isReady && vms.contains(read.name));
+                {isReady, !vms.contains(read.name) || (read.predatesVm && !isReady)});
         }
     }
     return read;
 }
 
+/// If the disks with the newest data are gone, Longhorn salvages the newest of the other replicas.
+/// Source: longhorn-manager, volume_controller.go, ReconcileVolumeState.
 QList<VolumeReplica> readVolumeReplicas(const QList<QJsonObject> &objects, const DiskStates &disks)
 {
     bool isAnyHealthy = false;
     QDateTime lastFailure;
     for (const QJsonObject &object : objects) {
-        if (const QJsonValue spec = object[u"spec"]; timeOf(spec[u"healthyAt"]).isValid()) {
+        const QJsonValue spec = object[u"spec"];
+        const auto disk = disks.constFind(spec[u"diskID"].toString());
+        if (timeOf(spec[u"healthyAt"]).isValid() && disk != disks.cend() && !disk->isLikelyGone) {
             isAnyHealthy |= !timeOf(spec[u"failedAt"]).isValid();
             lastFailure = std::max(lastFailure, timeOf(spec[u"failedAt"]));
         }
@@ -68,7 +87,8 @@ QList<VolumeReplica> readVolumeReplicas(const QList<QJsonObject> &objects, const
         replicas.append({object[u"metadata"][u"name"].toString(),
             spec[u"nodeID"].toString(),
             hasData,
-            hasData && !failedAt.isValid() && disks.value(disk)});
+            hasData && !failedAt.isValid() && disks.value(disk).isReady,
+            failedAt});
     }
     return replicas;
 }
@@ -121,12 +141,13 @@ qsizetype ObservedReplicas::countOn(const QString &machine) const
     return count;
 }
 
-ObservedReplicas readReplicas(const LonghornObjects &objects, const QMap<QString, QDateTime> &vms)
+ObservedReplicas readReplicas(
+    const LonghornObjects &objects, const QMap<QString, QDateTime> &vms, const QDateTime &now)
 {
     ObservedReplicas seen;
     DiskStates disks;
     for (const QJsonObject &object : objects.longhornNodes) {
-        seen.longhornNodes.append(readLonghornNode(object, vms, disks));
+        seen.longhornNodes.append(readLonghornNode(object, vms, now, disks));
     }
     QMap<QString, QList<QJsonObject>> replicas;
     for (const QJsonObject &object : objects.replicas) {

@@ -37,10 +37,11 @@ struct VolumeReplica
 {
     QString name;
     QString machine;
-    /// It has the volume's newest data, if its disk still exists. This includes the replicas that
-    /// failed last in a faulted volume, which Longhorn salvages.
+    /// It has the volume's newest data, if its disk still exists. This includes the failed replicas
+    /// that Longhorn salvages when no healthy one is left.
     bool hasData = false;
     bool isAvailable = false; ///< it is healthy, and its VM and disk are up
+    QDateTime failedAt {}; ///< it lacks what was written afterwards; invalid if it has not failed
     friend bool operator==(const VolumeReplica &, const VolumeReplica &) = default;
 };
 
@@ -86,6 +87,6 @@ struct LonghornObjects
 
 /// `vms` has the creation time of each machine's VM by name; the time may be invalid.
 [[nodiscard]] ObservedReplicas readReplicas(
-    const LonghornObjects &objects, const QMap<QString, QDateTime> &vms);
+    const LonghornObjects &objects, const QMap<QString, QDateTime> &vms, const QDateTime &now);
 
 } // namespace castello

@@ -24,7 +24,7 @@ Async<ObservedReplicas> askForReplicas(ClusterPointer cluster, std::stop_token s
         }
     }
     const LonghornObjects objects {volumes, replicas, longhornNodes};
-    co_return readReplicas(objects, vms);
+    co_return readReplicas(objects, vms, cluster->now());
 }
 
 Async<ObservedReplicas> lookAtReplicas(VolumeAccess access)

@@ -164,16 +164,19 @@ private:
         }
     }
 
-    /// The replicas that failed last have the newest data.
+    /// Takes the replicas that failed last among those on usable disks, even if an unusable disk
+    /// has newer data. Source: longhorn-manager, volume_controller.go, ReconcileVolumeState.
     void salvage()
     {
+        const auto isUsable = [this](const Replica &it) {
+            return !it.healthyAt.isEmpty() && m_disks.contains(it.disk);
+        };
         QString last;
         for (const Replica &replica : std::as_const(m_replicas)) {
-            last = replica.healthyAt.isEmpty() ? last : std::max(last, replica.failedAt);
+            last = isUsable(replica) ? std::max(last, replica.failedAt) : last;
         }
         for (Replica &replica : m_replicas) {
-            if (!replica.healthyAt.isEmpty() && replica.failedAt == last
-                && m_disks.contains(replica.disk)) {
+            if (isUsable(replica) && replica.failedAt == last) {
                 replica.failedAt.clear();
             }
         }

@@ -180,6 +180,21 @@ private Q_SLOTS:
         QCOMPARE(stage.fewestCopies, 1);
     }
 
+    void anOlderReplicaIsCopiedWhenTheNewestIsLost()
+    {
+        ReplicaStage stage(2, 2);
+        stage.switchOff(421);
+        stage.universe.world.removeVm(420);
+        stage.pass(2min);
+        stage.castle.groups[1].overrides[2].absent = true;
+        const QString notes = notesOf(planOf(stage));
+        QCOMPARE(deployFailure(stage), QString());
+        QCOMPARE(stage.fewestCopies, 1);
+        QCOMPARE(stage.holders(), QStringList {u"worker-1"_s});
+        CASTELLO_SAYS(notes, u"the newest data of volume shop/data-1 was on worker-1");
+        CASTELLO_SAYS(notes, u"shop/data-1 is only on worker-2; it is copied");
+    }
+
     void anUnavoidableLossNeedsConsent()
     {
         ReplicaStage stage(1, 1);
