@@ -82,15 +82,18 @@ Async<void> awaitHaManager(ProxmoxWire wire,
     const QStringList path {u"nodes"_s, task.host, u"qemu"_s, task.id, u"status"_s, u"current"_s};
     const auto begun = clock->now();
     for (int attempt = 0; clock->now() < begun + patience; ++attempt) {
-        const auto current = co_await wire.read(path, {}, stop);
+        const auto current = co_await wire.readDated(path, {}, stop);
         if (!current && current.error().code != ErrorCode::Unreachable
             && current.error().code != ErrorCode::Timeout) {
             break; // cancelled, or the VM is no longer there
         }
         if (current) {
-            const VmPower power = toPower(*current);
+            const VmPower power = toPower(current->data);
             const bool isDone = isStart(task) ? power.staysOn() : power.staysOff();
-            const bool isForgotten = clock->now() - begun > kSlowest && isAsBefore(task, power);
+            // The request may come from an earlier run, so its age counts too.
+            const std::chrono::seconds age(task.startedAt.secsTo(current->date()));
+            const bool isForgotten
+                = (clock->now() - begun > kSlowest || age > kSlowest) && isAsBefore(task, power);
             if (isDone || !power.isUnderHa || power.hasHaGivenUp() || isForgotten) {
                 break;
             }

@@ -4,6 +4,7 @@
 
 #include <QCoreApplication>
 #include <QRegularExpression>
+#include <QTimeZone>
 
 namespace castello {
 
@@ -11,7 +12,7 @@ Result<Upid> Upid::parse(const QString &text)
 {
     static const QRegularExpression form(
         QStringLiteral("\\AUPID:([a-zA-Z0-9]([a-zA-Z0-9-]*[a-zA-Z0-9])?):[0-9A-Fa-f]{8}:[0-9A-Fa-f]"
-                       "{8,9}:[0-9A-Fa-f]{8}:([^:\\s]+):([^:\\s]*):[^:\\s]+:\\z"));
+                       "{8,9}:([0-9A-Fa-f]{8}):([^:\\s]+):([^:\\s]*):[^:\\s]+:\\z"));
     const auto match = form.match(text);
     if (!match.hasMatch()) {
         return failure(ErrorCode::Unexpected,
@@ -19,7 +20,13 @@ Result<Upid> Upid::parse(const QString &text)
                 "The server returned a task ID that is not a valid Proxmox task ID (UPID)."),
             text);
     }
-    return Upid {text, match.captured(1), match.captured(3), match.captured(4)};
+    constexpr int kHexadecimal = 16;
+    const qint64 seconds = match.captured(3).toLongLong(nullptr, kHexadecimal);
+    return Upid {text,
+        match.captured(1),
+        match.captured(4),
+        match.captured(5),
+        QDateTime::fromSecsSinceEpoch(seconds, QTimeZone::UTC)};
 }
 
 } // namespace castello

@@ -4,6 +4,7 @@
 
 #include "model/base/error.h"
 
+#include <QDateTime>
 #include <QString>
 
 namespace castello {
@@ -16,6 +17,7 @@ struct Upid
     QString host; ///< where the task runs: its calls go to this one
     QString type; ///< `qmcreate`, `resize`, `download` …
     QString id; ///< VMID, file name or storage; may be empty
+    QDateTime startedAt {}; ///< by the server's clock
     friend bool operator==(const Upid &, const Upid &) = default;
 
     /// Errors: Unexpected.

@@ -56,8 +56,7 @@ Async<void> seeCopies(
 /// what it copies.
 bool mayWrite(const Upid &task, const QDateTime &changed)
 {
-    const qint64 begun = task.text.section(u':', 4, 4).toLongLong(nullptr, 16);
-    return changed.isValid() && changed.toSecsSinceEpoch() >= begun - kClocksApart;
+    return changed.isValid() && changed >= task.startedAt.addSecs(-kClocksApart);
 }
 
 /// Whether it is the beginning of the file that this computer keeps to send it. By more than two

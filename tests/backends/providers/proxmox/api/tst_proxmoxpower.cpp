@@ -22,6 +22,7 @@ private Q_SLOTS:
     void staysAsItIs();
     void waitsNoLongerThanSomethingComes_data();
     void waitsNoLongerThanSomethingComes();
+    void doesNotWaitForAnOldRequest();
     void canBeCancelled();
 };
 
@@ -99,6 +100,30 @@ void TestProxmoxPower::waitsNoLongerThanSomethingComes()
     const auto waited = clock->now() - begin;
     QVERIFY(waited >= atLeast);
     QTEST(waited >= patience, "usesItUp");
+}
+
+/// An earlier run asked for a start, and an administrator has disabled the VM since.
+void TestProxmoxPower::doesNotWaitForAnOldRequest()
+{
+    const Upid task = Upid::parse(QString(kTaskText).replace(u"qmcreate"_s, u"hastart"_s)).value();
+    const QByteArray date
+        = QLocale::c()
+              .toString(task.startedAt.addSecs(600), u"ddd, dd MMM yyyy HH:mm:ss 'GMT'")
+              .toLatin1();
+    int looks = 0;
+    ScriptedServer server([&](const ReceivedRequest &request) {
+        if (!request.target.endsWith("/status/current")) {
+            return data(request.target.endsWith("/status")
+                    ? R"({"status":"stopped","exitstatus":"OK"})"
+                    : "[]");
+        }
+        ++looks;
+        ScriptedReply reply = data(R"({"status":"stopped","ha":{"managed":1,"state":"stopped"}})");
+        reply.bytes.insert(reply.bytes.indexOf('\n') + 1, "Date: " + date + "\r\n");
+        return reply;
+    });
+    QVERIFY(await(clientOf(server).await(task, std::make_shared<SystemClock>(200), 600s, {}, {})));
+    QCOMPARE(looks, 1);
 }
 
 void TestProxmoxPower::canBeCancelled()

@@ -1,5 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Castello developers
 // SPDX-License-Identifier: Apache-2.0
+#include "backends/providers/proxmox/api/tasktext.h"
 #include "backends/providers/proxmox/api/upid.h"
 
 #include <QTest>
@@ -17,6 +18,7 @@ private Q_SLOTS:
     void reads();
     void refuses_data();
     void refuses();
+    void isDescribedInWords();
 };
 
 void TestUpid::reads_data()
@@ -43,6 +45,7 @@ void TestUpid::reads()
     const auto upid = Upid::parse(text);
     QVERIFY(upid.has_value());
     QCOMPARE(upid->text, text);
+    QCOMPARE(upid->startedAt.toSecsSinceEpoch(), 0x6B000001);
     QTEST(upid->host, "host");
     QTEST(upid->type, "type");
     QTEST(upid->id, "id");
@@ -71,6 +74,12 @@ void TestUpid::refuses()
     const auto upid = Upid::parse(text);
     QVERIFY(!upid.has_value());
     QCOMPARE(upid.error().code, ErrorCode::Unexpected);
+}
+
+void TestUpid::isDescribedInWords()
+{
+    QCOMPARE(taskText(u"imgcopy"_s, {}), u"stores an uploaded file"_s);
+    QCOMPARE(taskText(u"startall"_s, {}), u"startall"_s);
 }
 
 QTEST_GUILESS_MAIN(TestUpid)
