@@ -135,6 +135,8 @@ MachineChange changeOf(const PlanDraft &draft, const Machine &machine)
         change.attributes
             = draft.plannerOf(draft.places.value(machine.id).host).attributesOf(draft, machine);
         if (vm != nullptr && draft.has(stepId(StepKind::StopVm, machine.name))) {
+            change.action = Action::Update;
+            change.attributes = differences;
             change.reason = Text::tr("the machine's VM exists without a machine config; the VM is "
                                      "stopped and its settings are changed");
         }

@@ -6,6 +6,7 @@
 #include "backends/engine/workflow/verify.h"
 #include "model/providers/proxmox/proxmoxkind.h"
 #include "tests/backends/engine/health/livingstage.h"
+#include "tests/backends/engine/moment.h"
 #include "tests/support/says.h"
 
 #include <QTest>
@@ -155,6 +156,48 @@ private Q_SLOTS:
         stage.universe.scheduler.advance(2min);
         stage.report = stage.lookOnce().report;
         QCOMPARE(stage.item(u"machine/worker-1"_s).reason, u"HaError"_s);
+    }
+
+    void aStartThatFailsUnderHaIsReportedWithItsReason()
+    {
+        LivingStage stage(twoMachines());
+        lab::World &world = stage.universe.world;
+        world.ha.add(420);
+        world.ha.want(420, u"stopped"_s);
+        stage.universe.scheduler.advance(10min);
+        stage.confirmed = [&world](const Plan &) { world.hosts.first().bridges.clear(); };
+        const QString failure = deployFailure(stage);
+        CASTELLO_SAYS(failure, u"in the error state");
+        CASTELLO_SAYS(failure, u"bridge 'vmbr0' does not exist");
+    }
+
+    void aRunningVmWithoutAConfigIsPlannedAsAChange()
+    {
+        CastleStage stage(twoMachines());
+        {
+            Moment moment(stage, Blow::DeathBeforeCall, 0, StepKind::AwaitMaintenance);
+            (void)stage.run(Plan::Purpose::Deploy, moment.stop());
+            moment.settle();
+        }
+        stage.universe.scheduler.advance(2min);
+        for (Group &group : stage.castle.groups) {
+            group.memory.count += 512;
+        }
+        const Plan plan = planOf(stage);
+        const auto stop = std::ranges::find(plan.steps, StepKind::StopVm, &Step::kind);
+        QVERIFY(stop != plan.steps.cend());
+        const MachineChange change
+            = *std::ranges::find(plan.machines, stop->subject, &MachineChange::name);
+        QCOMPARE(toString(change.action), u"update"_s);
+        QVERIFY(std::ranges::contains(change.attributes, u"memory"_s, &AttributeChange::attribute));
+    }
+
+    void aRefusalJoinsFindingAndRemedyWithoutAFullStop()
+    {
+        LivingStage stage(twoMachines());
+        stage.castle.groups[1].memory = Mebibytes::fromGibibytes(1024);
+        const QString refusal = refusalOf(stage, Plan::Purpose::Deploy);
+        QVERIFY2(refusal.contains(u": ") && !refusal.contains(u".:"), qPrintable(refusal));
     }
 
     void eventsLeaveOutTasksOfAnEarlierVm()
