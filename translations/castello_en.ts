@@ -19478,6 +19478,10 @@ The key is added to ~/.ssh/known_hosts, and Flux will trust it too.</source>
         <source>the newest data of volume %1 was on %2, for which no VM was found. Longhorn continues with the older replica on %3</source>
         <translation type="unfinished"></translation>
     </message>
+    <message>
+        <source>running, API is down</source>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
     <name>castello::TextPanel</name>

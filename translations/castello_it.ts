@@ -19492,6 +19492,10 @@ La chiave viene aggiunta a ~/.ssh/known_hosts e sarà attendibile anche per Flux
         <source>the newest data of volume %1 was on %2, for which no VM was found. Longhorn continues with the older replica on %3</source>
         <translation>i dati più recenti del volume %1 erano su %2, per cui non è stata trovata alcuna VM. Longhorn continua con la replica più vecchia su %3</translation>
     </message>
+    <message>
+        <source>running, API is down</source>
+        <translation>in esecuzione, API ferma</translation>
+    </message>
 </context>
 <context>
     <name>castello::TextPanel</name>

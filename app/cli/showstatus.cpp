@@ -30,6 +30,7 @@ struct Row
     std::optional<ObservedVm> vm;
     ObservedMachine machine;
     bool isWanted = true;
+    bool isKubernetesDown = false; ///< the cluster exists, and its API does not respond
 };
 
 QList<Row> rowsOf(const Cluster &cluster, const Ownership &ownership)
@@ -65,10 +66,13 @@ QList<Row> rowsOf(const Cluster &cluster, const Ownership &ownership)
             world.machines.value(it.key()),
             false});
     }
+    for (Row &row : rows) {
+        row.isKubernetesDown = world.isBootstrapped && !world.isKubernetesReachable;
+    }
     return rows;
 }
 
-enum class State { NotCreated, Stopped, Silent, Maintenance, Joining, NotReady, Ready };
+enum class State { NotCreated, Stopped, Silent, Maintenance, Running, Joining, NotReady, Ready };
 
 State stateOf(const Row &row)
 {
@@ -88,6 +92,9 @@ State stateOf(const Row &row)
     }
     if (row.machine.isReady) {
         return State::Ready;
+    }
+    if (row.isKubernetesDown) {
+        return State::Running;
     }
     return row.machine.isKubernetesNode ? State::NotReady : State::Joining;
 }
@@ -110,6 +117,8 @@ StateWords wordsOf(State state)
         return {Text::tr("no response"), u"silent"_s};
     case State::Maintenance:
         return {Text::tr("waiting for config"), u"maintenance"_s};
+    case State::Running:
+        return {Text::tr("running, API is down"), u"running"_s};
     case State::Joining:
         return {Text::tr("joining"), u"joining"_s};
     case State::NotReady:

@@ -88,6 +88,27 @@ class EtcdRescue(SampleCase):
         for machine in self.ok(self.bench.run("status", self.castle, "--json", *on_lab())).json()["machines"]:
             self.assertTrue(machine["ready"], machine)
 
+    def test_6_machines_are_not_called_joining_while_the_api_is_down(self):
+        text = pathlib.Path(self.castle).read_text()
+        patch = {"cluster": {"apiServer": {"extraArgs": {"insecure-port": "0"}}}}
+        self.ok(self.bench.run("set", self.castle, "groups.controlplane.count", "1"))
+        self.ok(self.bench.run("deploy", self.castle, "--yes", *on_lab()))
+        self.snapshot()
+        self.ok(self.bench.run("set", self.castle, "cluster.patches", json.dumps([patch])))
+        self.assertIn("unknown flag", str(self.ok(self.bench.run("deploy", self.castle, "--yes", *on_lab()), 1)))
+        machines = self.ok(self.bench.run("status", self.castle, "--json", *on_lab())).json()["machines"]
+        self.assertEqual({machine["state"] for machine in machines}, {"running"})
+        previous = self.ok(self.bench.run("logs", self.castle, "controlplane-1/kube-apiserver", "--previous", *on_lab()))
+        self.assertIn("unknown flag", previous.out)
+        pathlib.Path(self.castle).write_text(text)
+
+    def test_7_a_recovery_from_a_snapshot_names_the_workers_to_restart(self):
+        self.lose("controlplane-1")
+        self.ok(self.bench.run("set", self.castle, "groups.controlplane.count", "1"))
+        self.assertIn("castello recover", str(self.ok(self.bench.run("deploy", self.castle, "--yes", *on_lab()), 1)))
+        recovered = self.ok(self.bench.run("recover", self.castle, "--yes", *on_lab()))
+        self.assertRegex(recovered.out, r"castello restart .* worker-1")
+
     @contextlib.contextmanager
     def recovering_until(self, moment, speed=20):
         """A recovery that is killed after it said so; one that goes on from further may say it never."""
