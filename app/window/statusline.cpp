@@ -157,7 +157,7 @@ void StatusLine::showElsewhere(const QList<OtherDeployment> &others)
         sentences << other.toText();
     }
     m_elsewhere->setText(phrases.join(u"  ·  "));
-    m_elsewhere->setToolTip(Qt::convertFromPlainText(sentences.join(u'\n'), Qt::WhiteSpaceNormal));
+    m_elsewhere->setToolTip(sentences.join(u'\n'));
     m_elsewhere->setAccessibleDescription(sentences.join(u' '));
     m_elsewhere->setVisible(!others.isEmpty());
 }

@@ -95,9 +95,7 @@ void ExtensionsDialog::showOffers(Offers offers)
     for (const QString &name : std::as_const(names)) {
         auto *item = new QTreeWidgetItem({name, offers.value(name)});
         item->setCheckState(0, m_chosen.contains(name) ? Qt::Checked : Qt::Unchecked);
-        if (!offers.value(name).isEmpty()) {
-            item->setToolTip(1, u"<p>%1</p>"_s.arg(offers.value(name).toHtmlEscaped()));
-        }
+        item->setToolTip(1, offers.value(name));
         m_list->addTopLevelItem(item);
     }
     m_list->resizeColumnToContents(0);

@@ -15,6 +15,7 @@
 #include "tests/support/places.h"
 #include "tests/support/timeouts.h"
 
+#include <QAbstractItemView>
 #include <QClipboard>
 #include <QProcess>
 #include <QQuickItem>
@@ -235,6 +236,11 @@ private Q_SLOTS:
         QTest::keyClicks(m_driver->see(u"extensionSearch"_s), u"zfs"_s);
         QTest::keyClick(m_driver->see(u"extensionList"_s), Qt::Key_Home);
         QTest::keyClick(m_driver->see(u"extensionList"_s), Qt::Key_Space);
+        const QModelIndex description
+            = qobject_cast<QAbstractItemView *>(m_driver->see(u"extensionList"_s))
+                  ->model()
+                  ->index(0, 1);
+        QCOMPARE(description.data(Qt::ToolTipRole), description.data());
         m_driver->click(u"formAccept"_s);
         QCOMPARE(castle().groups.last().extensions,
             (QStringList {u"siderolabs/i915"_s, u"siderolabs/zfs"_s}));

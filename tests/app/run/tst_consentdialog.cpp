@@ -14,6 +14,7 @@
 #include <QScreen>
 #include <QSignalSpy>
 #include <QTest>
+#include <QToolTip>
 
 namespace tst_consentdialog {
 
@@ -212,6 +213,14 @@ void TestConsentDialog::labelsShowMarkupAsText()
     QLabel label(u"<b>lan</b>"_s);
     label.ensurePolished();
     QCOMPARE(label.textFormat(), Qt::PlainText);
+
+    QToolTip::showText({}, label.text());
+    const QLabel *tip = nullptr;
+    for (const QWidget *widget : QApplication::topLevelWidgets()) {
+        tip = widget->windowType() == Qt::ToolTip ? qobject_cast<const QLabel *>(widget) : tip;
+    }
+    QVERIFY(tip != nullptr);
+    QCOMPARE(tip->textFormat(), Qt::PlainText);
 }
 
 QTEST_MAIN(TestConsentDialog)

@@ -17,6 +17,7 @@
 #include <QSignalSpy>
 #include <QTest>
 #include <QTextBrowser>
+#include <QTextDocument>
 
 namespace tst_cloudwindow {
 
@@ -91,6 +92,7 @@ private Q_SLOTS:
         const auto *elsewhere = stage.window->findChild<QLabel *>(u"deployedElsewhere"_s);
         QTRY_VERIFY(elsewhere->isVisible());
         CASTELLO_SAYS(elsewhere->text(), u"Deployed on cloud: about $");
+        QVERIFY(!Qt::mightBeRichText(elsewhere->toolTip())); // tooltips show markup as text
     }
 
     void aFailureSuggestsCommandsForItsPlace()
