@@ -3,6 +3,7 @@
 """A castle file and its clone may come from somebody else, and disks and pipes may fail."""
 
 import json
+import re
 import shutil
 import subprocess
 import unittest
@@ -124,6 +125,12 @@ class UntrustedCastle(unittest.TestCase):
         outcome = self.bench.run("provider", "commands", self.mine)
         self.assertEqual(outcome.code, 1)
         self.assertNotRegex(outcome.out + outcome.err, "(?m)^touch X")
+
+    def test_a_network_name_is_no_path(self):
+        self.mine.write_text(re.sub(r"\blan:", '"../../x":', self.mine.read_text()))
+        outcome = self.bench.run("validate", self.mine)
+        self.assertEqual(outcome.code, 1)
+        self.assertIn("cannot contain slashes", outcome.out + outcome.err)
 
     def test_a_copy_of_a_castle_gets_its_own_backup_folder(self):
         original, copy = self.repository / "original.castle.yaml", self.repository / "copy.castle.yaml"

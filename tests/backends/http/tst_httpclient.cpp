@@ -206,6 +206,7 @@ void TestHttpClient::deadlineBeforeSending()
     QVERIFY(!response.has_value());
     QCOMPARE(response.error().code,
         ErrorCode::Unreachable); // nothing was sent: nothing can have happened
+    QVERIFY(!response.error().toString().contains(u"Unknown error"));
 }
 
 void TestHttpClient::nobodyListens()

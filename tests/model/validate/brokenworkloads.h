@@ -46,6 +46,10 @@ void addBrokenWorkloads(const auto &row)
         u"credentials-reserved"_s,
         u"gitops.workloads.credentials = backups"_s,
         u"gitops.workloads.credentials"_s);
+    row("the alerts webhook as a Git token",
+        u"credentials-reserved"_s,
+        u"gitops.workloads.credentials = alerts"_s,
+        u"gitops.workloads.credentials"_s);
     row("a folder of the whole computer",
         u"git-folder"_s,
         u"gitops.workloads.path = /clusters/home"_s,

@@ -11,8 +11,10 @@
 #include "model/generate/flux/backupcomponents.h"
 #include "model/yaml/yamljson.h"
 #include "tests/backends/engine/volumes/datastage.h"
+#include "tests/support/platform.h"
 #include "tests/support/says.h"
 
+#include <QTemporaryDir>
 #include <QTest>
 
 #include <ranges>
@@ -223,6 +225,8 @@ private Q_SLOTS:
         DataStage stage(1);
         const QString own = backUp(stage).value().claims.first().backup.value().name;
         lab::StoredBackup foreign = stage.stored().last();
+        QCOMPARE(QUuid::fromString(foreign.labels[kCastleLabel].toString()),
+            castleIdOrRehearsalId(stage.castle));
         foreign.name = u"backup-of-staging"_s;
         foreign.volume = u"pvc-of-staging"_s;
         foreign.time += 1min;
@@ -233,6 +237,19 @@ private Q_SLOTS:
             stage.wait(proposeTakeBack(stage.open(), kClaim, {}, {})).value().backup.name, own);
         QVERIFY(
             stage.wait(proposeTakeBack(stage.open(), kClaim, foreign.name, {})).value().isForeign);
+    }
+
+    void aLinkDoesNotLeadTheVolumeListOutOfItsFolder()
+    {
+        CASTELLO_SKIP_ON_WINDOWS("creating a symbolic link needs a privilege on Windows");
+        DataStage stage(1);
+        const QTemporaryDir outside;
+        const QString list = QDir(stage.open()->filesFolder).filePath(kVolumeListFile);
+        QFile::remove(list);
+        QVERIFY(QFile::link(outside.filePath(u"new.yaml"_s), list));
+        CASTELLO_SAYS(stage.destroy(), u"points outside");
+        QVERIFY(QDir(outside.path()).isEmpty());
+        QVERIFY(!stage.universe.world.vms.empty());
     }
 
     void aStrictLocalVolumeComesBackUnpinned()
