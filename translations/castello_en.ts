@@ -1740,10 +1740,6 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>This copy has its own castle ID. The existing machines still belong to the original castle; deploying the copy creates new machines.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>&amp;Leave this castle</source>
         <translation type="unfinished"></translation>
     </message>
@@ -1753,6 +1749,10 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
     </message>
     <message>
         <source>&amp;Replace the file</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>This copy has its own castle ID. If the original castle has machines, it keeps them; deploying the copy creates new machines.</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -3390,6 +3390,14 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
         <source>A placeholder image runs until the site&apos;s first image is published.</source>
         <translation type="unfinished"></translation>
     </message>
+    <message>
+        <source>‹ Castle</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Shows the settings of the whole castle, such as its versions</source>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
     <name>castello::IpAddress</name>
@@ -3695,7 +3703,11 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>The secret is stored as “%1” in %2, never in the castle file. Leave empty to use the stored value.</source>
+        <source>The secret of the token ID above, or ID=SECRET</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The secret is stored as “%1” in %2, never in the castle file. If it is already stored, leave the field empty.</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -3936,6 +3948,14 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
     </message>
     <message>
         <source>Leave the welcome page first</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The server is added. The checklist shows what else a real deploy needs.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Open the set-up checklist</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -4195,10 +4215,6 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
 <context>
     <name>castello::OfferBox</name>
     <message>
-        <source>Trust the server&apos;s certificate authorit&amp;y</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>Hosts for the castle</source>
         <translation type="unfinished"></translation>
     </message>
@@ -4267,6 +4283,10 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
     </message>
     <message>
         <source>3  Hosts, storage and networks to use</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Trust the server&apos;s CA, so that &amp;you need not confirm its next certificate</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -4980,6 +5000,10 @@ Click to add it, or drag it onto the canvas.</source>
         <source>Select a problem to see its explanation and how to fix it.</source>
         <translation type="unfinished"></translation>
     </message>
+    <message>
+        <source>Show the item</source>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
     <name>castello::ProblemsView</name>
@@ -5003,10 +5027,6 @@ Click to add it, or drag it onto the canvas.</source>
     </message>
     <message>
         <source>Connect to Proxmox VE</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Import hosts to the can&amp;vas</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -5051,6 +5071,14 @@ Click to add it, or drag it onto the canvas.</source>
     </message>
     <message>
         <source>Progress of the connection to Proxmox VE</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Sa&amp;ve and use this server</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Use a passphrase file…</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -5282,6 +5310,10 @@ Click to add it, or drag it onto the canvas.</source>
     </message>
     <message>
         <source>Affected</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Reschedule pods</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -6504,7 +6536,7 @@ Runs after: %2</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>The server&apos;s certificate is self-signed, as usual for Proxmox, so it cannot be verified. Nothing secret was sent yet.</source>
+        <source>No public CA has signed the server&apos;s certificate, as usual for Proxmox, so it cannot be verified. Nothing secret was sent yet.</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -6676,14 +6708,6 @@ Runs after: %2</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Create the repository at your Git host first; it can be empty. An SSH URL uses your ssh-agent or the keys in ~/.ssh. For an HTTPS URL, the checklist asks for a token.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Test connection</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>Change the repository</source>
         <translation type="unfinished"></translation>
     </message>
@@ -6713,6 +6737,22 @@ The key is added to ~/.ssh/known_hosts, and Flux will trust it too.</source>
     </message>
     <message>
         <source>&amp;Trust the SSH key</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Create the repository at your Git host first; it can be empty. An SSH URL uses your ssh-agent or the keys in ~/.ssh.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>This castle needs an SSH URL, because Flux pushes each new version of its website.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>For an HTTPS URL, the checklist asks for a token.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Use and test this URL</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -6815,10 +6855,6 @@ The key is added to ~/.ssh/known_hosts, and Flux will trust it too.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Warning</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>Not checked</source>
         <translation type="unfinished"></translation>
     </message>
@@ -6898,6 +6934,14 @@ The key is added to ~/.ssh/known_hosts, and Flux will trust it too.</source>
         <source>Write the Hugo files…</source>
         <translation type="unfinished"></translation>
     </message>
+    <message>
+        <source>Ready, with a warning</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Reminders, not counted</source>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
     <name>castello::SetupStatus</name>
@@ -6918,6 +6962,13 @@ The key is added to ~/.ssh/known_hosts, and Flux will trust it too.</source>
         <translation>
             <numerusform>The castle has %n error.</numerusform>
             <numerusform>The castle has %n errors.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>The castle still has %n example value(s), such as a host name or an e-mail address.</source>
+        <translation>
+            <numerusform>The castle still has %n example value, such as a host name or an e-mail address.</numerusform>
+            <numerusform>The castle still has %n example values, such as host names or e-mail addresses.</numerusform>
         </translation>
     </message>
 </context>
@@ -7115,10 +7166,6 @@ The key is added to ~/.ssh/known_hosts, and Flux will trust it too.</source>
     </message>
     <message>
         <source>Plan is current</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Plan is outdated</source>
         <translation type="unfinished"></translation>
     </message>
     <message numerus="yes">
@@ -10699,10 +10746,6 @@ The key is added to ~/.ssh/known_hosts, and Flux will trust it too.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>All applications stop.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>None</source>
         <comment>reboots</comment>
         <translation type="unfinished"></translation>
@@ -10957,10 +11000,6 @@ The key is added to ~/.ssh/known_hosts, and Flux will trust it too.</source>
     </message>
     <message>
         <source>The castle&apos;s secrets are not encrypted for your key.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Without a backup, losing this computer means losing the cluster&apos;s secrets.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -11835,10 +11874,6 @@ The key is added to ~/.ssh/known_hosts, and Flux will trust it too.</source>
     </message>
     <message>
         <source>No certificate has a failed attempt to retry.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Add the Containerfile, nginx.conf and the workflow to the repository of %1, and push to %2.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -19441,20 +19476,8 @@ The key is added to ~/.ssh/known_hosts, and Flux will trust it too.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>power,outage,crash</source>
-        <comment>search words</comment>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>Bring the machines that are down back online, or mark them as out of service. A pod with a ReadWriteOnce volume does not move by itself.</source>
         <translation type="unfinished"></translation>
-    </message>
-    <message numerus="yes">
-        <source>None; %n node(s) will be deleted</source>
-        <translation>
-            <numerusform>None; %n node will be deleted</numerusform>
-            <numerusform>None; %n nodes will be deleted</numerusform>
-        </translation>
     </message>
     <message>
         <source>No backup yet: %1</source>
@@ -19480,6 +19503,58 @@ The key is added to ~/.ssh/known_hosts, and Flux will trust it too.</source>
     </message>
     <message>
         <source>running, API is down</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 is an example. Enter the URL of your own repository.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The gateway %1 does not respond, so the scan may have missed devices. Make sure that this computer can reach %2: a deploy connects to each machine.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Without a backup, losing this computer means losing the cluster&apos;s secrets. The backup is not encrypted, so keep it on another device.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The system keychain is missing or locked. Unlock it, or keep your secrets in a file with a passphrase.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Ages are in lab time, which runs faster.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>power,power failure,power cut,outage,crash</source>
+        <comment>search words</comment>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>All applications stop</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>%n node(s) will be deleted.</source>
+        <translation>
+            <numerusform>%n node will be deleted.</numerusform>
+            <numerusform>%n nodes will be deleted.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1: enter its access token under “Other secrets”.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1: test the connection to send the token to this server.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Set the versions, to upgrade Talos or Kubernetes</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The Hugo site of %1 has a Git repository of its own; “hugo new site” starts one. Write the build files into your copy of it, and push to %2.</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -19869,6 +19944,10 @@ The key is added to ~/.ssh/known_hosts, and Flux will trust it too.</source>
     </message>
     <message>
         <source>Build files for the Hugo site “%1”</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 does not look like a Hugo site: it has no hugo.toml or other configuration. These files are written into it if you continue.</source>
         <translation type="unfinished"></translation>
     </message>
 </context>

@@ -1742,10 +1742,6 @@ Non invia a nessuno informazioni su di te. Licenza: Apache 2.0.</translation>
         <translation>“%1” contiene un castello leggibile, che verrebbe sovrascritto. Con il testo attuale non si può eseguire il deploy; i suoi errori sono in Problemi.</translation>
     </message>
     <message>
-        <source>This copy has its own castle ID. The existing machines still belong to the original castle; deploying the copy creates new machines.</source>
-        <translation>Questa copia ha un proprio ID. Le macchine esistenti appartengono ancora al castello originale; il deploy della copia crea nuove macchine.</translation>
-    </message>
-    <message>
         <source>&amp;Leave this castle</source>
         <translation>&amp;Lascia il castello</translation>
     </message>
@@ -1756,6 +1752,10 @@ Non invia a nessuno informazioni su di te. Licenza: Apache 2.0.</translation>
     <message>
         <source>&amp;Replace the file</source>
         <translation>&amp;Sostituisci il file</translation>
+    </message>
+    <message>
+        <source>This copy has its own castle ID. If the original castle has machines, it keeps them; deploying the copy creates new machines.</source>
+        <translation>Questa copia ha un proprio ID. Se il castello originale ha delle macchine, le mantiene; il deploy della copia crea macchine nuove.</translation>
     </message>
 </context>
 <context>
@@ -3394,6 +3394,14 @@ Non invia a nessuno informazioni su di te. Licenza: Apache 2.0.</translation>
         <source>A placeholder image runs until the site&apos;s first image is published.</source>
         <translation>Finché non viene pubblicata la prima immagine del sito, viene eseguita un&apos;immagine segnaposto.</translation>
     </message>
+    <message>
+        <source>‹ Castle</source>
+        <translation>‹ Castello</translation>
+    </message>
+    <message>
+        <source>Shows the settings of the whole castle, such as its versions</source>
+        <translation>Mostra le impostazioni dell&apos;intero castello, come le versioni</translation>
+    </message>
 </context>
 <context>
     <name>castello::IpAddress</name>
@@ -3699,8 +3707,12 @@ Non invia a nessuno informazioni su di te. Licenza: Apache 2.0.</translation>
         <translation>&amp;Segreto del token</translation>
     </message>
     <message>
-        <source>The secret is stored as “%1” in %2, never in the castle file. Leave empty to use the stored value.</source>
-        <translation>Il segreto viene salvato come “%1” (%2), mai nel file del castello. Lascia vuoto per usare il valore già salvato.</translation>
+        <source>The secret of the token ID above, or ID=SECRET</source>
+        <translation>Il segreto del token qui sopra, oppure ID=SEGRETO</translation>
+    </message>
+    <message>
+        <source>The secret is stored as “%1” in %2, never in the castle file. If it is already stored, leave the field empty.</source>
+        <translation>Il segreto viene salvato come “%1” in %2, mai nel file del castello. Se è già salvato, lascia vuoto il campo.</translation>
     </message>
 </context>
 <context>
@@ -3941,6 +3953,14 @@ Non invia a nessuno informazioni su di te. Licenza: Apache 2.0.</translation>
     <message>
         <source>Leave the welcome page first</source>
         <translation>Esci prima dalla pagina di benvenuto</translation>
+    </message>
+    <message>
+        <source>The server is added. The checklist shows what else a real deploy needs.</source>
+        <translation>Il server è stato aggiunto. La lista di configurazione mostra che cos&apos;altro serve per un deploy reale.</translation>
+    </message>
+    <message>
+        <source>Open the set-up checklist</source>
+        <translation>Apri la lista di configurazione</translation>
     </message>
 </context>
 <context>
@@ -4199,10 +4219,6 @@ Non invia a nessuno informazioni su di te. Licenza: Apache 2.0.</translation>
 <context>
     <name>castello::OfferBox</name>
     <message>
-        <source>Trust the server&apos;s certificate authorit&amp;y</source>
-        <translation>Fidati della CA del ser&amp;ver</translation>
-    </message>
-    <message>
         <source>Hosts for the castle</source>
         <translation>Host per il castello</translation>
     </message>
@@ -4272,6 +4288,10 @@ Non invia a nessuno informazioni su di te. Licenza: Apache 2.0.</translation>
     <message>
         <source>3  Hosts, storage and networks to use</source>
         <translation>3  Host, storage e reti da usare</translation>
+    </message>
+    <message>
+        <source>Trust the server&apos;s CA, so that &amp;you need not confirm its next certificate</source>
+        <translation>Fidati della CA del ser&amp;ver, e quindi anche del suo prossimo certificato</translation>
     </message>
 </context>
 <context>
@@ -4986,6 +5006,10 @@ Fai clic per aggiungerlo, o trascinalo sul canvas.</translation>
         <source>Select a problem to see its explanation and how to fix it.</source>
         <translation>Seleziona un problema per leggerne la spiegazione e come risolverlo.</translation>
     </message>
+    <message>
+        <source>Show the item</source>
+        <translation>Mostra l&apos;elemento</translation>
+    </message>
 </context>
 <context>
     <name>castello::ProblemsView</name>
@@ -5010,10 +5034,6 @@ Fai clic per aggiungerlo, o trascinalo sul canvas.</translation>
     <message>
         <source>Connect to Proxmox VE</source>
         <translation>Connetti a Proxmox VE</translation>
-    </message>
-    <message>
-        <source>Import hosts to the can&amp;vas</source>
-        <translation>Im&amp;porta gli host nel canvas</translation>
     </message>
     <message>
         <source>Cancel</source>
@@ -5058,6 +5078,14 @@ Fai clic per aggiungerlo, o trascinalo sul canvas.</translation>
     <message>
         <source>Progress of the connection to Proxmox VE</source>
         <translation>Avanzamento della connessione a Proxmox VE</translation>
+    </message>
+    <message>
+        <source>Sa&amp;ve and use this server</source>
+        <translation>Salva le im&amp;postazioni</translation>
+    </message>
+    <message>
+        <source>Use a passphrase file…</source>
+        <translation>Usa un file con passphrase…</translation>
     </message>
 </context>
 <context>
@@ -5289,6 +5317,10 @@ Fai clic per aggiungerlo, o trascinalo sul canvas.</translation>
     <message>
         <source>Affected</source>
         <translation>Coinvolti</translation>
+    </message>
+    <message>
+        <source>Reschedule pods</source>
+        <translation>Ripianifica i pod</translation>
     </message>
 </context>
 <context>
@@ -6511,8 +6543,8 @@ Viene eseguito dopo: %2</translation>
         <translation>È il tuo server Proxmox?</translation>
     </message>
     <message>
-        <source>The server&apos;s certificate is self-signed, as usual for Proxmox, so it cannot be verified. Nothing secret was sent yet.</source>
-        <translation>Il certificato del server è autofirmato, come di consueto in Proxmox, quindi non si può verificare. Non è stato ancora inviato nulla di segreto.</translation>
+        <source>No public CA has signed the server&apos;s certificate, as usual for Proxmox, so it cannot be verified. Nothing secret was sent yet.</source>
+        <translation>Il certificato del server non è firmato da un&apos;autorità pubblica, come di consueto per Proxmox, quindi non può essere verificato. Non è stato ancora inviato alcun segreto.</translation>
     </message>
 </context>
 <context>
@@ -6683,14 +6715,6 @@ Viene eseguito dopo: %2</translation>
         <translation>Repository dell&apos;infrastruttura</translation>
     </message>
     <message>
-        <source>Create the repository at your Git host first; it can be empty. An SSH URL uses your ssh-agent or the keys in ~/.ssh. For an HTTPS URL, the checklist asks for a token.</source>
-        <translation>Crea prima il repository sul tuo servizio Git; può essere vuoto. Un URL SSH usa il tuo ssh-agent o le chiavi in ~/.ssh. Per un URL HTTPS la lista chiede un token.</translation>
-    </message>
-    <message>
-        <source>Test connection</source>
-        <translation>Prova la connessione</translation>
-    </message>
-    <message>
         <source>Change the repository</source>
         <translation>Cambia il repository</translation>
     </message>
@@ -6725,6 +6749,22 @@ La chiave viene aggiunta a ~/.ssh/known_hosts e sarà attendibile anche per Flux
     <message>
         <source>&amp;Trust the SSH key</source>
         <translation>&amp;Considera attendibile la chiave</translation>
+    </message>
+    <message>
+        <source>Create the repository at your Git host first; it can be empty. An SSH URL uses your ssh-agent or the keys in ~/.ssh.</source>
+        <translation>Crea prima il repository sul tuo host Git; può essere vuoto. Un URL SSH usa il tuo ssh-agent o le chiavi in ~/.ssh.</translation>
+    </message>
+    <message>
+        <source>This castle needs an SSH URL, because Flux pushes each new version of its website.</source>
+        <translation>Questo castello richiede un URL SSH, perché Flux esegue il push di ogni nuova versione del sito.</translation>
+    </message>
+    <message>
+        <source>For an HTTPS URL, the checklist asks for a token.</source>
+        <translation>Per un URL HTTPS, la lista di configurazione chiede un token.</translation>
+    </message>
+    <message>
+        <source>Use and test this URL</source>
+        <translation>Usa e prova questo URL</translation>
     </message>
 </context>
 <context>
@@ -6826,10 +6866,6 @@ La chiave viene aggiunta a ~/.ssh/known_hosts e sarà attendibile anche per Flux
         <translation>Pronto</translation>
     </message>
     <message>
-        <source>Warning</source>
-        <translation>Avviso</translation>
-    </message>
-    <message>
         <source>Not checked</source>
         <translation>Non controllato</translation>
     </message>
@@ -6909,6 +6945,14 @@ La chiave viene aggiunta a ~/.ssh/known_hosts e sarà attendibile anche per Flux
         <source>Write the Hugo files…</source>
         <translation>Scrivi i file del sito…</translation>
     </message>
+    <message>
+        <source>Ready, with a warning</source>
+        <translation>Pronto, con un avviso</translation>
+    </message>
+    <message>
+        <source>Reminders, not counted</source>
+        <translation>Promemoria, non contati</translation>
+    </message>
 </context>
 <context>
     <name>castello::SetupStatus</name>
@@ -6929,6 +6973,13 @@ La chiave viene aggiunta a ~/.ssh/known_hosts e sarà attendibile anche per Flux
         <translation>
             <numerusform>Il castello ha %n errore.</numerusform>
             <numerusform>Il castello ha %n errori.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>The castle still has %n example value(s), such as a host name or an e-mail address.</source>
+        <translation>
+            <numerusform>Il castello ha ancora %n valore di esempio, come un nome host o un indirizzo e-mail.</numerusform>
+            <numerusform>Il castello ha ancora %n valori di esempio, come nomi host o indirizzi e-mail.</numerusform>
         </translation>
     </message>
 </context>
@@ -7127,10 +7178,6 @@ La chiave viene aggiunta a ~/.ssh/known_hosts e sarà attendibile anche per Flux
     <message>
         <source>Plan is current</source>
         <translation>Il piano è aggiornato</translation>
-    </message>
-    <message>
-        <source>Plan is outdated</source>
-        <translation>Il piano non è aggiornato</translation>
     </message>
     <message numerus="yes">
         <source>%n problem(s)</source>
@@ -10712,10 +10759,6 @@ La chiave viene aggiunta a ~/.ssh/known_hosts e sarà attendibile anche per Flux
         <translation>backup: %1</translation>
     </message>
     <message>
-        <source>All applications stop.</source>
-        <translation>Tutte le applicazioni si fermano.</translation>
-    </message>
-    <message>
         <source>None</source>
         <comment>reboots</comment>
         <translation>Nessuno</translation>
@@ -10971,10 +11014,6 @@ La chiave viene aggiunta a ~/.ssh/known_hosts e sarà attendibile anche per Flux
     <message>
         <source>The castle&apos;s secrets are not encrypted for your key.</source>
         <translation>I segreti del castello non sono cifrati per la tua chiave.</translation>
-    </message>
-    <message>
-        <source>Without a backup, losing this computer means losing the cluster&apos;s secrets.</source>
-        <translation>Senza un backup, perdere questo computer significa perdere i segreti del cluster.</translation>
     </message>
     <message>
         <source>%1: the saved value has the wrong format.</source>
@@ -11849,10 +11888,6 @@ La chiave viene aggiunta a ~/.ssh/known_hosts e sarà attendibile anche per Flux
     <message>
         <source>No certificate has a failed attempt to retry.</source>
         <translation>Nessun certificato ha un tentativo fallito da ripetere.</translation>
-    </message>
-    <message>
-        <source>Add the Containerfile, nginx.conf and the workflow to the repository of %1, and push to %2.</source>
-        <translation>Aggiungi Containerfile, nginx.conf e il workflow al repository di %1, ed esegui il push su %2.</translation>
     </message>
     <message>
         <source>After the first push, make %1 public, or give the application a registry login.</source>
@@ -19455,20 +19490,8 @@ La chiave viene aggiunta a ~/.ssh/known_hosts e sarà attendibile anche per Flux
         <translation>Il lab non crea i volumi dei chart Helm: %1.</translation>
     </message>
     <message>
-        <source>power,outage,crash</source>
-        <comment>search words</comment>
-        <translation>corrente,blackout,guasto,crash</translation>
-    </message>
-    <message>
         <source>Bring the machines that are down back online, or mark them as out of service. A pod with a ReadWriteOnce volume does not move by itself.</source>
         <translation>Riattiva le macchine ferme, oppure segnale come fuori servizio. Un pod con un volume ReadWriteOnce non si sposta da solo.</translation>
-    </message>
-    <message numerus="yes">
-        <source>None; %n node(s) will be deleted</source>
-        <translation>
-            <numerusform>Nessuno; %n nodo verrà eliminato</numerusform>
-            <numerusform>Nessuno; %n nodi verranno eliminati</numerusform>
-        </translation>
     </message>
     <message>
         <source>No backup yet: %1</source>
@@ -19495,6 +19518,58 @@ La chiave viene aggiunta a ~/.ssh/known_hosts e sarà attendibile anche per Flux
     <message>
         <source>running, API is down</source>
         <translation>in esecuzione, API ferma</translation>
+    </message>
+    <message>
+        <source>%1 is an example. Enter the URL of your own repository.</source>
+        <translation>%1 è un esempio. Inserisci l&apos;URL del tuo repository.</translation>
+    </message>
+    <message>
+        <source>The gateway %1 does not respond, so the scan may have missed devices. Make sure that this computer can reach %2: a deploy connects to each machine.</source>
+        <translation>Il gateway %1 non risponde, quindi la scansione potrebbe non aver trovato alcuni dispositivi. Verifica che questo computer raggiunga %2: il deploy si connette a ogni macchina.</translation>
+    </message>
+    <message>
+        <source>Without a backup, losing this computer means losing the cluster&apos;s secrets. The backup is not encrypted, so keep it on another device.</source>
+        <translation>Senza un backup, se perdi questo computer perdi i segreti del cluster. Il backup non è cifrato, quindi conservalo su un altro dispositivo.</translation>
+    </message>
+    <message>
+        <source>The system keychain is missing or locked. Unlock it, or keep your secrets in a file with a passphrase.</source>
+        <translation>Il portachiavi di sistema manca o è bloccato. Sbloccalo, oppure conserva i segreti in un file con passphrase.</translation>
+    </message>
+    <message>
+        <source>Ages are in lab time, which runs faster.</source>
+        <translation>Le età sono in tempo del lab, che scorre più veloce.</translation>
+    </message>
+    <message>
+        <source>power,power failure,power cut,outage,crash</source>
+        <comment>search words</comment>
+        <translation>corrente,mancanza di corrente,blackout,guasto,crash</translation>
+    </message>
+    <message>
+        <source>All applications stop</source>
+        <translation>Tutte le applicazioni si fermano</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n node(s) will be deleted.</source>
+        <translation>
+            <numerusform>%n nodo verrà eliminato.</numerusform>
+            <numerusform>%n nodi verranno eliminati.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1: enter its access token under “Other secrets”.</source>
+        <translation>%1: inserisci il suo token di accesso in “Altri segreti”.</translation>
+    </message>
+    <message>
+        <source>%1: test the connection to send the token to this server.</source>
+        <translation>%1: prova la connessione per inviare il token a questo server.</translation>
+    </message>
+    <message>
+        <source>Set the versions, to upgrade Talos or Kubernetes</source>
+        <translation>Imposta le versioni, per aggiornare Talos o Kubernetes</translation>
+    </message>
+    <message>
+        <source>The Hugo site of %1 has a Git repository of its own; “hugo new site” starts one. Write the build files into your copy of it, and push to %2.</source>
+        <translation>Il sito Hugo di %1 ha un proprio repository Git; “hugo new site” ne crea uno. Scrivi i file di build nella tua copia ed esegui il push su %2.</translation>
     </message>
 </context>
 <context>
@@ -19884,6 +19959,10 @@ La chiave viene aggiunta a ~/.ssh/known_hosts e sarà attendibile anche per Flux
     <message>
         <source>Build files for the Hugo site “%1”</source>
         <translation>File di build del sito Hugo “%1”</translation>
+    </message>
+    <message>
+        <source>%1 does not look like a Hugo site: it has no hugo.toml or other configuration. These files are written into it if you continue.</source>
+        <translation>%1 non sembra un sito Hugo: non contiene hugo.toml né un&apos;altra configurazione. Se continui, questi file vengono scritti lì.</translation>
     </message>
 </context>
 <context>

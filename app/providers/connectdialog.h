@@ -18,6 +18,8 @@ Q_SIGNALS:
     void imported(const QString &path);
     /// An age identity was made for the person, who must keep a copy.
     void identityMade();
+    /// There is no usable keychain, and the person wants a passphrase file instead.
+    void keyFileWanted();
 };
 
 } // namespace castello

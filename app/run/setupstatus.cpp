@@ -31,7 +31,13 @@ SetupStatus::SetupStatus(DocumentSession *session, RunController *run, QObject *
 
 int SetupStatus::readyCount() const
 {
-    return int(std::ranges::count_if(m_checks, &SetupCheck::isReady));
+    return int(std::ranges::count_if(
+        m_checks, [](const SetupCheck &it) { return it.isStep() && it.isReady(); }));
+}
+
+int SetupStatus::stepCount() const
+{
+    return int(std::ranges::count_if(m_checks, &SetupCheck::isStep));
 }
 
 QString SetupStatus::title() const
@@ -61,6 +67,16 @@ SetupCheck SetupStatus::checkCastleFile() const
         check.rows << SetupRow {{},
             SetupState::Failed,
             tr("The castle has %n error(s).", nullptr, errors),
+            {SetupFix::ShowProblems}};
+    }
+    if (const auto examples
+        = std::ranges::count_if(m_session->diagnostics(), &Diagnostic::isPlaceholder)) {
+        check.rows << SetupRow {{},
+            SetupState::Warning,
+            tr("The castle still has %n example value(s), such as a host name or an e-mail "
+               "address.",
+                nullptr,
+                int(examples)),
             {SetupFix::ShowProblems}};
     }
     return check;

@@ -22,6 +22,7 @@ public:
     /// In the order of SetupTopic.
     [[nodiscard]] QList<SetupCheck> checks() const { return m_checks.values(); }
     [[nodiscard]] int readyCount() const;
+    [[nodiscard]] int stepCount() const;
     [[nodiscard]] bool isChecking() const { return m_job.isOn(); }
     /// Whether the results are those of the castle as it is now.
     [[nodiscard]] bool isChecked() const { return m_isChecked; }

@@ -130,6 +130,12 @@ void MessageArea::post(Message message)
         }
     }
     dismiss(message.id);
+    for (const MessageBar *older : findChildren<MessageBar *>()) { // or they pile up over the work
+        if (older->property("kind") == lookOf(Message::Kind::Success).role
+            && older->findChild<QPushButton *>() == nullptr) {
+            dismiss(older->objectName());
+        }
+    }
     auto *bar = new MessageBar(message, this);
     m_bars->addWidget(bar);
     connect(bar, &MessageBar::done, this, [this, id = message.id] { dismiss(id); });

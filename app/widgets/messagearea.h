@@ -41,7 +41,7 @@ class MessageArea : public QWidget
 public:
     explicit MessageArea(QWidget *parent = nullptr);
 
-    /// Takes the place of an older one with the same id.
+    /// Takes the place of an older one with the same id, and of reports of success without buttons.
     void post(Message message);
     void dismiss(const QString &id);
     /// Every message with these words, which are the same in every language, gets this button too.

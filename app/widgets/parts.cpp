@@ -10,6 +10,8 @@
 #include <QPainter>
 #include <QPaintEvent>
 #include <QScrollArea>
+#include <QScrollBar>
+#include <QShortcut>
 #include <QSizePolicy>
 #include <QStyle>
 
@@ -127,6 +129,16 @@ QScrollArea *newScrollArea(QWidget *content)
     content->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
     scroll->setWidget(content);
     return scroll;
+}
+
+QList<QShortcut *> addPageKeys(QScrollArea *area, QWidget *scope)
+{
+    const auto add = [&](Qt::Key key, QAbstractSlider::SliderAction step) {
+        const auto scroll = [area, step] { area->verticalScrollBar()->triggerAction(step); };
+        return new QShortcut(key, scope, scroll, Qt::WidgetWithChildrenShortcut);
+    };
+    return {add(Qt::Key_PageDown, QAbstractSlider::SliderPageStepAdd),
+        add(Qt::Key_PageUp, QAbstractSlider::SliderPageStepSub)};
 }
 
 QBoxLayout *newRow(const QList<LayoutPart> &parts, int spacing, QMargins margins)

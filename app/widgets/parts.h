@@ -13,6 +13,7 @@
 #include <QWidget>
 
 class QScrollArea;
+class QShortcut;
 
 namespace castello {
 
@@ -38,6 +39,8 @@ void setTone(QWidget *widget, Tone tone);
 [[nodiscard]] QFrame *newFrame(const QString &role, QLayout *layout);
 /// Scrolls vertically only.
 [[nodiscard]] QScrollArea *newScrollArea(QWidget *content);
+/// Page Up and Page Down scroll the area while the focus is anywhere in `scope`.
+QList<QShortcut *> addPageKeys(QScrollArea *area, QWidget *scope);
 
 /// A member of a row or column: a widget, a layout, or `nullptr` for a stretch.
 struct LayoutPart

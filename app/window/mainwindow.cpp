@@ -326,6 +326,9 @@ void MainWindow::showCommandPalette()
 void MainWindow::showProviders(const QString &key, const ProviderUi &ui)
 {
     ConnectDialog *dialog = ui.connect(&m_workspace, key, this);
+    connect(dialog, &ConnectDialog::keyFileWanted, m_workbench, [this] {
+        Q_EMIT m_workbench->fixWanted(SetupFix::UsePassphraseFile, {});
+    });
     if (m_workbench->mode() == Workbench::Mode::Setup) { // which has its own line for the age key
         connect(dialog, &ConnectDialog::imported, &m_workspace.access, &SiteAccess::keysChanged);
         dialog->open();
@@ -335,6 +338,14 @@ void MainWindow::showProviders(const QString &key, const ProviderUi &ui)
     connect(dialog, &ConnectDialog::imported, this, [this](const QString &path) {
         m_workspace.selection.select(path);
         m_workbench->goTo(u"canvas"_s);
+        QAction *checklist = m_actions.action(u"castle.setup"_s);
+        m_messages->post({u"connectedMessage"_s,
+            Message::Kind::Success,
+            tr("The server is added. The checklist shows what else a real deploy needs."),
+            {{u"showSetup"_s,
+                tr("Open the set-up checklist"),
+                [checklist] { checklist->trigger(); }}},
+            true});
     });
     dialog->open();
 }

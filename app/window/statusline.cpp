@@ -165,8 +165,8 @@ void StatusLine::showElsewhere(const QList<OtherDeployment> &others)
 void StatusLine::showPlan()
 {
     const LiveState &live = m_workspace->live;
-    m_plan->setVisible(live.plan().has_value());
-    m_plan->setText(live.isPlanCurrent() ? tr("Plan is current") : tr("Plan is outdated"));
+    m_plan->setVisible(live.plan() && live.isPlanCurrent());
+    m_plan->setText(tr("Plan is current"));
 }
 
 void StatusLine::showHealth()

@@ -217,6 +217,7 @@ void MainWindow::addSetupCommands()
         [this] {
             m_workspace.access.setPlace(Place::Providers, m_workspace.access.cloud());
             m_workbench->setMode(Workbench::Mode::Setup);
+            m_messages->dismiss(u"identityMessage"_s); // the checklist has a line for the age key
         });
     connect(&m_workspace.run, &RunController::activityChanged, open, [this, open] {
         setObstacle(open,

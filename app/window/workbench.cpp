@@ -55,6 +55,11 @@ Workbench::Workbench(Workspace *workspace, ActionRegistry *actions, QWidget *par
     arrange();
     connect(m_canvas, &CanvasView::drawn, this, &Workbench::settle, Qt::QueuedConnection);
 
+    connect(&workspace->selection, &Selection::revealRequested, this, [this] {
+        if (m_mode == Mode::Setup) { // which hides the canvas
+            setMode(Mode::Design);
+        }
+    });
     connect(&workspace->access, &SiteAccess::placeChanged, this, [this] {
         if (m_mode == Mode::Setup && m_workspace->access.target().isLab()) {
             setMode(Mode::Design);

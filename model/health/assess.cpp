@@ -95,6 +95,10 @@ QStringList consequencesForWorkloads(const ObservedCastle &seen, const QStringLi
             (there == workload.pods.size() ? gone : thinned).append(workload.fullName());
         }
     }
+    for (QStringList *names : {&gone, &thinned}) { // the user's own workloads first
+        std::ranges::stable_partition(
+            *names, [](const QString &it) { return !it.contains(u"-system/"); });
+    }
     QStringList sentences;
     if (!gone.isEmpty()) {
         sentences << Text::tr("Workloads with no pod until one starts on another node: %1.")

@@ -52,8 +52,8 @@ Impact rebootImpact(const Plan &plan, const Castle &castle)
     if (const int count = plan.summary().destroy; isDestroy(plan) && count > 0) {
         return {Topic::Reboots,
             Level::Caution,
-            Text::tr("None; %n node(s) will be deleted", nullptr, count),
-            Text::tr("All applications stop.")};
+            Text::tr("All applications stop"),
+            Text::tr("%n node(s) will be deleted.", nullptr, count)};
     }
     QStringList names = rebootsOf(plan);
     const bool isRepeated = names.removeDuplicates() > 0;

@@ -60,7 +60,8 @@ void checkBackups(const Castle &castle, Findings &findings)
             Text::tr("This address belongs to the cluster itself, so the backups would be "
                      "destroyed with the cluster; use a server outside the cluster"));
     } else if (backups.target.contains(u"example.com")) {
-        findings.warning("backups-example",
+        findings.placeholder(castle,
+            "backups-example",
             at(u"target"_s),
             Text::tr("This backup target is an example, which is fine in the lab; use your own "
                      "before a real deploy"));

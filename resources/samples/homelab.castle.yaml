@@ -72,7 +72,7 @@ components:
   traefik: {address: 192.168.1.240}
   certManager: {issuer: production, email: you@example.org}
   monitoring: {host: grafana.example.org}
-  backups: {target: "nfs://nas.lan:/backups/homelab"}
+  backups: {target: "nfs://nas.example.com:/backups/homelab"}
 
 apps:
   blog:

@@ -10,6 +10,7 @@
 
 #include <QContextMenuEvent>
 #include <QGridLayout>
+#include <QGuiApplication>
 #include <QHBoxLayout>
 #include <QMenu>
 #include <QNativeGestureEvent>
@@ -57,6 +58,14 @@ CanvasView::CanvasView(Workspace *workspace, QWidget *parent)
         this,
         &CanvasView::drawn,
         Qt::SingleShotConnection);
+    // After a popup, the widget gets the focus back before its window does, and Qt Quick ignores
+    // it.
+    connect(qGuiApp, &QGuiApplication::focusWindowChanged, this, [this] {
+        if (m_quick->hasFocus() && m_quick->quickWindow()->activeFocusItem() == nullptr) {
+            QFocusEvent again(QEvent::FocusIn, Qt::PopupFocusReason);
+            QCoreApplication::sendEvent(m_quick, &again);
+        }
+    });
     connect(m_viewModel.keys(), &CanvasKeys::inspectorWanted, this, &CanvasView::inspectorWanted);
     connect(m_viewModel.keys(),
         &CanvasKeys::renameWanted,

@@ -64,8 +64,10 @@ DeployedFields::DeployedFields(Workspace *workspace, QObject *parent)
     connect(&workspace->run, &RunController::snapshotChanged, this, forget);
     connect(&workspace->access, &SiteAccess::castleChanged, this, forget);
     connect(&m_reading, &QFutureWatcherBase::finished, this, [this] {
-        m_deployed = m_reading.result();
-        Q_EMIT changed();
+        if (m_isRead) { // else the castle or its deploy has changed meanwhile
+            m_deployed = m_reading.result();
+            Q_EMIT changed();
+        }
     });
 }
 

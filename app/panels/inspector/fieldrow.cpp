@@ -138,6 +138,7 @@ void FieldRow::addPendingEdit()
     QPushButton *revert = newButton(u"revert."_s + m_field.id, tr("Revert"), u"link"_s);
     revert->setAccessibleName(tr("Revert %1 to its deployed value").arg(m_field.label));
     connect(revert, &QPushButton::clicked, this, [this] {
+        input()->setFocus();
         Q_EMIT revertRequested(DocumentChange(m_revert)); // the edit can change the member
     });
     m_pendingEdit = newFrame({}, newRow({{before, 1}, revert}));

@@ -30,6 +30,7 @@
 #include "qml/theme/theme.h"
 #include "qml/workspace/itemedits.h"
 
+#include <QApplication>
 #include <QCoreApplication>
 #include <QLabel>
 #include <QLineEdit>
@@ -161,8 +162,11 @@ void InspectorPanel::makeFrame()
     m_title = newParagraph({}, u"heading"_s);
     m_title->setObjectName(u"inspectorTitle"_s);
     m_kind = newParagraph({}, u"muted"_s);
+    m_toCastle = newButton(u"inspectCastle"_s, tr("‹ Castle"), u"link"_s);
+    m_toCastle->setToolTip(tr("Shows the settings of the whole castle, such as its versions"));
+    connect(m_toCastle, &QPushButton::clicked, this, [this] { m_workspace->selection.select({}); });
     QBoxLayout *header
-        = newRow({m_icon, {newColumn({m_title, m_kind}, 0), 1}}, 12, {16, 14, 16, 6});
+        = newRow({m_icon, {newColumn({m_title, m_kind}, 0), 1}, m_toCastle}, 12, {16, 14, 16, 6});
     m_notice = new QLabel(this);
     m_notice->setObjectName(u"inspectorNotice"_s);
     m_notice->setProperty("role", u"muted"_s);
@@ -227,6 +231,11 @@ void InspectorPanel::makeFrame()
     m_scroll = newScrollArea(content);
     m_scroll->setObjectName(u"inspectorForm"_s);
     m_help = new HelpBox(this);
+    connect(qApp, &QApplication::focusChanged, m_help, [this](QWidget *, const QWidget *now) {
+        if (now != nullptr && now->window() == window() && !isAncestorOf(now)) {
+            m_help->hide();
+        }
+    });
     m_settings = newFrame({}, newColumn({{m_scroll, 1}, newRow({m_help}, 0, {12, 4, 12, 8})}, 0));
     m_tabs = new PanelTabs(u"inspectorPages"_s, tr("Inspector"));
     setLayout(newColumn({header, m_notice, {m_tabs, 1}, new DeployOutlook(m_workspace)}, 0));
@@ -382,8 +391,7 @@ void InspectorPanel::addSection(const FormSection &section)
         connect(row, &FieldRow::focused, this, [this, row] {
             m_help->explain(row->field().target.field);
             m_help->setVisible(height() >= kLow);
-            m_settings->layout()->activate();
-            m_scroll->ensureWidgetVisible(row, 0, Theme::instance()->gap());
+            showRow(row);
         });
     }
 }
@@ -405,6 +413,7 @@ void InspectorPanel::showHeader()
     m_title->setText(m_form.title);
     m_kind->setText(m_form.kind == m_form.title ? QString() : m_form.kind);
     m_kind->setHidden(m_kind->text().isEmpty());
+    setShown(m_toCastle, !m_workspace->selection.paths().isEmpty(), m_scroll);
 }
 
 /// Those of the item and of what is inside it that cannot be selected; the castle's own are those
@@ -508,6 +517,17 @@ void InspectorPanel::resizeEvent(QResizeEvent *event)
 {
     QWidget::resizeEvent(event);
     shapeRows();
+    for (FieldRow *row : std::as_const(m_rows)) {
+        if (row->isAncestorOf(QApplication::focusWidget())) {
+            showRow(row);
+        }
+    }
+}
+
+void InspectorPanel::showRow(FieldRow *row)
+{
+    m_settings->layout()->activate();
+    m_scroll->ensureWidgetVisible(row, 0, Theme::instance()->gap());
 }
 
 } // namespace castello

@@ -63,6 +63,7 @@ private:
     void showAdvanced();
     QWidget *makeAdvanced(QWidget *parent);
     void shapeRows();
+    void showRow(FieldRow *row);
     void orderTab();
     void edit(FieldRow *row, const QString &text);
     void reset(FieldRow *row);
@@ -78,6 +79,7 @@ private:
     IconView *m_icon = nullptr;
     PanelTabs *m_tabs = nullptr;
     QWidget *m_settings = nullptr;
+    QPushButton *m_toCastle = nullptr;
     QPushButton *m_editYaml = nullptr;
     QLabel *m_chartValues = nullptr;
     QLabel *m_title = nullptr;

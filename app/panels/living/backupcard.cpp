@@ -33,12 +33,17 @@ QWidget *newBackupCard(Workspace *workspace, QAction *backUp, QAction *restore)
             8,
             {14, 10, 14, 10}));
     const auto refresh = [workspace, mark, age, note] {
-        note->setText(workspace->access.place() == Place::Lab
-                ? labVolumesNote(workspace->session.castle())
-                : QString());
-        note->setHidden(note->text().isEmpty());
         const HealthModel &health = *workspace->monitor.health();
         const BackupSummary backups = backupSummaryOf(health.items());
+        QStringList notes;
+        if (backups.backedUp > 0 && workspace->access.clockFactor() > 1) {
+            notes << Text::tr("Ages are in lab time, which runs faster.");
+        }
+        if (workspace->access.place() == Place::Lab) {
+            notes << labVolumesNote(workspace->session.castle());
+        }
+        note->setText(notes.join(u' ').trimmed());
+        note->setHidden(note->text().isEmpty());
         const int count = int(backups.volumes.size());
         mark->setIcon(toneIcon(count == 0   ? Tone::Neutral
                 : backups.backedUp == count ? Tone::Ok

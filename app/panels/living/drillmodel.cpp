@@ -73,20 +73,22 @@ CourseDelegate::CourseDelegate(DrillModel *model)
 void CourseDelegate::paint(
     QPainter *painter, const QStyleOptionViewItem &option, const QModelIndex &index) const
 {
-    constexpr int kLeast = 3; // pixels, of what is down
+    constexpr int kLeast = 3; // pixels
     const Theme &theme = *Theme::instance();
     const QRect area = option.rect.adjusted(4, 3, -4, -3);
     const QList<Vitals> &samples = m_model->samples();
+    const int start = area.left() + area.width() / 8; // left of it is the state before the drill
     const auto xOf = [&](const Vitals &it) {
-        return area.left()
-            + int(area.width() * (it.time - samples.first().time) / m_model->scale());
+        return start
+            + int((area.right() - start) * (it.time - samples.first().time) / m_model->scale());
     };
     painter->fillRect(area, theme.raised());
     for (qsizetype at = 0; at + 1 < samples.size(); ++at) {
         const Gauge gauge = samples.at(at).gauges.value(index.row());
-        const int height = std::max(
-            kLeast, gauge.isWhole() ? area.height() : area.height() * gauge.up / gauge.wanted);
-        const int left = xOf(samples.at(at));
+        const int height = gauge.isWhole() || !gauge.isServing()
+            ? area.height()
+            : std::max(kLeast, area.height() * gauge.up / gauge.wanted);
+        const int left = at == 0 ? area.left() : xOf(samples.at(at));
         painter->fillRect(left,
             area.bottom() + 1 - height,
             xOf(samples.at(at + 1)) - left,
@@ -95,6 +97,7 @@ void CourseDelegate::paint(
                 : gauge.isServing() ? theme.warning()
                                     : theme.error());
     }
+    painter->fillRect(start, option.rect.top(), 1, option.rect.height(), theme.error());
 }
 
 } // namespace castello

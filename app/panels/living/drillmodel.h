@@ -39,8 +39,8 @@ private:
     std::chrono::milliseconds m_expected {0};
 };
 
-/// Draws a gauge's course as a strip: as high as its share that is up, and in the colour of its
-/// state.
+/// Draws a gauge's course as a strip in the colour of its state. While the gauge is degraded, the
+/// strip is as high as its share that is up.
 class CourseDelegate : public QStyledItemDelegate
 {
     Q_OBJECT

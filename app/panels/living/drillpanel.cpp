@@ -192,10 +192,12 @@ void DrillPanel::showState()
 {
     const bool canStart = !m_job.isOn() && drillObstacle(*m_workspace).isEmpty()
         && monitor().phase() == CastleMonitor::Phase::Watching && !m_workspace->live.isRunning();
-    if (!canStart && m_start->hasFocus()) {
+    if ((!canStart && m_start->hasFocus())
+        || (m_job.isOn() && (m_kind->hasFocus() || m_target->hasFocus()))) {
         m_report->setFocus();
     }
     m_start->setEnabled(canStart);
+    showBar(!m_job.isOn()); // the table needs the room
 }
 
 } // namespace castello

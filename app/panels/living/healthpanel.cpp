@@ -14,7 +14,6 @@
 #include <QMenu>
 #include <QPushButton>
 #include <QScrollArea>
-#include <QScrollBar>
 #include <QShortcut>
 #include <QSplitter>
 #include <QStackedLayout>
@@ -60,16 +59,11 @@ HealthPanel::HealthPanel(Workspace *workspace, QWidget *parent)
         {}, newColumn({newRow({{m_search, 1}, m_actions}, 8, {16, 4, 16, 0}), {halves, 1}})));
     auto *view = new Segments(tr("Health"));
     view->add(u"healthByCause"_s, tr("By root cause"));
-    connect(m_causes,
-        &RootCauseView::detailsWanted,
-        view->add(u"healthAllItems"_s, tr("All items")),
-        &QPushButton::click);
+    QPushButton *all = view->add(u"healthAllItems"_s, tr("All items"));
+    connect(m_causes, &RootCauseView::detailsWanted, all, &QPushButton::click);
+    connect(m_causes, &RootCauseView::rebuilt, this, [this, all] { chainTab(all, {m_causes}); });
     connect(view, &Segments::chosen, this, [pages](int page) { turnPage(pages, page); });
-    for (const auto &[key, step] : {std::pair(Qt::Key_PageDown, QAbstractSlider::SliderPageStepAdd),
-             std::pair(Qt::Key_PageUp, QAbstractSlider::SliderPageStepSub)}) {
-        QScrollBar *bar = m_causes->findChild<QScrollArea *>()->verticalScrollBar();
-        auto *shortcut = new QShortcut(
-            key, this, [bar, step] { bar->triggerAction(step); }, Qt::WidgetWithChildrenShortcut);
+    for (QShortcut *shortcut : addPageKeys(m_causes->findChild<QScrollArea *>(), this)) {
         // The table of all items needs these keys itself.
         connect(view, &Segments::chosen, shortcut, [shortcut](int page) {
             shortcut->setEnabled(page == 0);

@@ -53,7 +53,7 @@ void LivingPanel::fill(const QList<QWidget *> &bar, const QList<QWidget *> &cont
     column->setContentsMargins({});
     column->setSpacing(0);
     m_bar = newRow({{bar.first(), 1}}, theme.gap(), {12, 8, 12, 4});
-    column->addLayout(m_bar);
+    column->addWidget(newFrame({}, m_bar));
     QBoxLayout *rest = newRow({});
     m_bar->addLayout(rest);
     for (QWidget *part : bar.sliced(1)) {
@@ -65,6 +65,11 @@ void LivingPanel::fill(const QList<QWidget *> &bar, const QList<QWidget *> &cont
     chainTab(m_empty, QList<QWidget *> {m_empty->button()} + bar + content);
     connect(&monitor(), &CastleMonitor::changed, this, &LivingPanel::showPhase);
     showPhase();
+}
+
+void LivingPanel::showBar(bool isShown)
+{
+    m_bar->parentWidget()->setVisible(isShown);
 }
 
 QCheckBox *LivingPanel::makeScopeBox()

@@ -37,6 +37,7 @@ protected:
 
     /// The first of the bar takes what room is left, or a row of its own in a narrow panel.
     void fill(const QList<QWidget *> &bar, const QList<QWidget *> &content);
+    void showBar(bool isShown);
     /// For the bar: whether the selection on the canvas counts.
     [[nodiscard]] QCheckBox *makeScopeBox();
     /// For the bar; Ctrl+F leads there.

@@ -13,6 +13,7 @@
 #include <QFrame>
 #include <QGridLayout>
 #include <QLayout>
+#include <QMenu>
 #include <QMessageBox>
 #include <QPushButton>
 #include <QScrollArea>
@@ -31,6 +32,25 @@ constexpr qsizetype kMostEffects = 6;
 QString wrappable(QString name)
 {
     return name.replace(u'/', u"/\u200b"_s);
+}
+
+QString reasonOf(const HealthItem &item)
+{
+    return item.reason.isEmpty() ? toText(item.state) : item.reason;
+}
+
+/// One paragraph for each sentence. In “Subject: a, b.” the subject is bold.
+QLayout *newImpact(QString consequence)
+{
+    QBoxLayout *column = newColumn({}, 5);
+    for (const QString &sentence : consequence.replace(u". "_s, u".\n"_s).split(u'\n')) {
+        const qsizetype end = sentence.indexOf(u": ") + 1;
+        QLabel *label = newParagraph(u"<b>%1</b>%2"_s.arg(
+            sentence.left(end).toHtmlEscaped(), sentence.mid(end).toHtmlEscaped()));
+        label->setTextFormat(Qt::RichText);
+        column->addWidget(label);
+    }
+    return column;
 }
 
 } // namespace
@@ -63,6 +83,10 @@ void RootCauseView::refresh()
     const QList<RootCause> groups = m_monitor->isDestroying()
         ? QList<RootCause>()
         : rootCausesOf(m_monitor->health()->troubles());
+    const QWidget *menu = QApplication::activePopupWidget();
+    if (menu != nullptr && isAncestorOf(menu->parentWidget())) { // new cards would close it
+        return;
+    }
     if (std::exchange(m_shown, groups) == groups) {
         return;
     }
@@ -82,6 +106,7 @@ void RootCauseView::refresh()
             tr("The “All items” view lists %n more.", nullptr, int(groups.size() - kMostCards)),
             u"muted"_s));
     }
+    Q_EMIT rebuilt();
 }
 
 void RootCauseView::refreshOverview()
@@ -127,9 +152,7 @@ QWidget *RootCauseView::newCard(const RootCause &group)
 {
     const HealthItem &item = group.cause;
     const Tone tone = item.state == HealthState::Failed ? Tone::Error : Tone::Warning;
-    const QString title = u"%1 %2: %3"_s.arg(kindText(item),
-        wrappable(item.name),
-        item.reason.isEmpty() ? toText(item.state) : item.reason);
+    const QString title = u"%1 %2: %3"_s.arg(kindText(item), wrappable(item.name), reasonOf(item));
     QString since = (item.isSinceExact ? tr("Since %1") : tr("First seen %1"))
                         .arg(m_monitor->timeText(item.since));
     if (!group.effects.isEmpty()) {
@@ -155,8 +178,7 @@ QWidget *RootCauseView::newCard(const RootCause &group)
         newColumn(
             {newParagraph(QStringList {item.diagnosis.cause, item.words}.join(u'\n').trimmed())}));
     if (!item.consequence.isEmpty()) {
-        const QString oneSentencePerLine = QString(item.consequence).replace(u". "_s, u".\n"_s);
-        addPart(tr("Impact"), newColumn({newParagraph(oneSentencePerLine)}));
+        addPart(tr("Impact"), newImpact(item.consequence));
     }
     addPart(tr("Remedy"), newRemedy(group));
     if (!group.effects.isEmpty()) {
@@ -191,7 +213,7 @@ QLayout *RootCauseView::newEffects(const RootCause &group)
         column->addWidget(newFrame(u"line"_s,
             newRow({new IconView(14, healthIcon(effect.state)),
                        {newParagraph(wrappable(name), u"title"_s), 1},
-                       newLabel(toText(effect.state), u"muted"_s),
+                       newLabel(reasonOf(effect), u"muted"_s),
                        details},
                 8,
                 {0, 2, 0, 2})));
@@ -206,39 +228,50 @@ QLayout *RootCauseView::newEffects(const RootCause &group)
 QLayout *RootCauseView::newRemedy(const RootCause &group)
 {
     auto *buttons = new FlowLayout(8);
-    const auto add = [&](QAction *action, const QString &text, const HealthItem &item) {
-        buttons->addWidget(newRemedyButton(action, text, item.id()));
+    const auto add = [&](QAction *action, const QString &id) {
+        QPushButton *button = newButton(
+            u"remedy.%1.%2"_s.arg(id, action->objectName()), action->text().remove(u'&'));
+        connect(
+            button, &QPushButton::clicked, this, [this, action, id] { applyRemedy(action, id); });
+        buttons->addWidget(button);
     };
-    for (const HealthItem &effect : group.effects.mid(0, kMostEffects)) {
+    QMenu *machines = nullptr;
+    for (const HealthItem &effect : group.effects) {
         for (QAction *action : m_remedies(effect)) {
-            if (action->objectName() == u"cluster.outOfService") {
-                add(action, tr("Reschedule the pods of %1…").arg(effect.name), effect);
-            } else if (action->objectName().startsWith(u"cluster.recover")) {
-                add(action, action->text().remove(u'&'), effect);
+            if (action->objectName().startsWith(u"cluster.recover")) {
+                add(action, effect.id());
+            } else if (action->objectName() == u"cluster.outOfService") {
+                if (machines == nullptr) {
+                    QPushButton *button = newButton(
+                        u"reschedule."_s + group.cause.id(), tr("Reschedule pods"), u"menu"_s);
+                    machines = new QMenu(button);
+                    button->setMenu(machines);
+                    buttons->addWidget(button);
+                }
+                machines->addAction(
+                    tr("Reschedule the pods of %1…").arg(withoutMnemonic(effect.name)),
+                    this,
+                    [this, action, id = effect.id()] { applyRemedy(action, id); });
             }
         }
     }
     for (QAction *action : m_remedies(group.cause)) {
-        add(action, action->text().remove(u'&'), group.cause);
+        add(action, group.cause.id());
     }
     return newColumn({newParagraph(group.cause.diagnosis.remedy.text), buttons});
 }
 
-QWidget *RootCauseView::newRemedyButton(QAction *action, const QString &text, const QString &id)
+void RootCauseView::applyRemedy(QAction *action, const QString &id)
 {
-    QPushButton *button = newButton(u"remedy.%1.%2"_s.arg(id, action->objectName()), text);
-    connect(button, &QPushButton::clicked, this, [this, action, id] {
-        m_monitor->setSubject(id); // which decides whether the command can be used
-        if (action->isEnabled()) {
-            action->trigger();
-            return;
-        }
-        QMessageBox *refusal = makeQuestion(
-            this, u"remedyRefused"_s, tr("This action is not available now"), action->toolTip());
-        refusal->addButton(QMessageBox::Close);
-        refusal->open();
-    });
-    return button;
+    m_monitor->setSubject(id); // which decides whether the command can be used
+    if (action->isEnabled()) {
+        action->trigger();
+        return;
+    }
+    QMessageBox *refusal = makeQuestion(
+        this, u"remedyRefused"_s, tr("This action is not available now"), action->toolTip());
+    refusal->addButton(QMessageBox::Close);
+    refusal->open();
 }
 
 } // namespace castello

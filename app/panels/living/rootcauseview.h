@@ -34,6 +34,8 @@ public:
 Q_SIGNALS:
     /// The monitor's subject shall be shown in the list of all items.
     void detailsWanted();
+    /// The cards have been replaced.
+    void rebuilt();
 
 protected:
     void showEvent(QShowEvent *event) override;
@@ -44,7 +46,8 @@ private:
     [[nodiscard]] QWidget *newCard(const RootCause &group);
     [[nodiscard]] QLayout *newEffects(const RootCause &group);
     [[nodiscard]] QLayout *newRemedy(const RootCause &group);
-    [[nodiscard]] QWidget *newRemedyButton(QAction *action, const QString &text, const QString &id);
+    /// `id` is the health item to which it applies.
+    void applyRemedy(QAction *action, const QString &id);
 
     CastleMonitor *m_monitor;
     QBoxLayout *m_cards;

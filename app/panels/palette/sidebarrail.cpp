@@ -49,7 +49,7 @@ SidebarRail::SidebarRail(SetupStatus *setup, QAction *openSetup)
     const auto showProgress = [setup, checklist] {
         checklist->setText(setup->isChecked() ? tr("%1 of %2", "steps that are ready")
                                                     .arg(setup->readyCount())
-                                                    .arg(setup->checks().size())
+                                                    .arg(setup->stepCount())
                                               : tr("Set up"));
         checklist->setToolTip(setup->title());
         checklist->setAccessibleDescription(setup->title());

@@ -7,6 +7,7 @@
 #include "app/panels/problems/quickfix.h"
 #include "app/providers/providerui.h"
 #include "app/widgets/focus.h"
+#include "app/widgets/parts.h"
 #include "model/base/text.h"
 #include "model/document/allfixes.h"
 #include "model/edit/itempath.h"
@@ -91,7 +92,7 @@ ProblemsPanel::ProblemsPanel(Workspace *workspace, QWidget *parent)
     m_pages = new QStackedLayout(this);
     m_pages->addWidget(list);
     m_pages->addWidget(nothing);
-    chainTab(m_errors, {m_warnings, m_fixAll, m_view, m_detail, m_connect, m_fix});
+    chainTab(m_errors, {m_warnings, m_fixAll, m_view, m_detail, m_reveal, m_connect, m_fix});
 
     connect(m_view, &ProblemsView::fixAsked, this, &ProblemsPanel::fix);
     connect(m_view, &ProblemsView::revealAsked, this, &ProblemsPanel::reveal);
@@ -145,8 +146,10 @@ QWidget *ProblemsPanel::makeDetail()
     m_fix = new QPushButton;
     m_fix->setObjectName(u"problemFix"_s);
     connect(m_fix, &QPushButton::clicked, this, [this] { fix(m_view->currentIndex()); });
-    auto *box = new QWidget;
-    auto *row = new QHBoxLayout(box);
+    m_reveal = newButton(u"problemReveal"_s, tr("Show the item"));
+    connect(m_reveal, &QPushButton::clicked, this, [this] { reveal(m_view->currentIndex()); });
+    auto *row = new QHBoxLayout;
+    QFrame *box = newFrame(u"line"_s, row);
     const Theme &theme = *Theme::instance();
     row->setContentsMargins(theme.wideGap(), theme.gap(), theme.gap(), theme.gap());
     row->setSpacing(theme.wideGap());
@@ -155,6 +158,7 @@ QWidget *ProblemsPanel::makeDetail()
     m_connect->setToolTip(providerUis().first().connectPurpose);
     connect(m_connect, &QPushButton::clicked, this, &ProblemsPanel::connectWanted);
     row->addWidget(m_detail, 1);
+    row->addWidget(m_reveal, 0, Qt::AlignTop);
     row->addWidget(m_connect, 0, Qt::AlignTop);
     row->addWidget(m_fix, 0, Qt::AlignTop);
     return box;
@@ -192,6 +196,7 @@ void ProblemsPanel::showDetail()
 {
     const Diagnostic *diagnostic = at(m_view->currentIndex());
     const bool hasFix = diagnostic != nullptr && diagnostic->fix;
+    setShown(m_reveal, diagnostic != nullptr && !itemOf(diagnostic->subject).isEmpty(), m_view);
     setShown(m_fix, hasFix, m_view);
     setShown(m_connect, diagnostic != nullptr && isAboutProvider(*diagnostic), m_view);
     if (hasFix) {

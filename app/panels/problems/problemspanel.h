@@ -59,6 +59,7 @@ private:
     QToolButton *m_warnings = nullptr;
     QPushButton *m_fixAll = nullptr;
     QPushButton *m_connect = nullptr;
+    QPushButton *m_reveal = nullptr;
     QPushButton *m_fix = nullptr;
     QLabel *m_detail = nullptr;
     QStackedLayout *m_pages = nullptr;

@@ -21,8 +21,6 @@
 #include <QPushButton>
 #include <QScreen>
 #include <QScrollArea>
-#include <QScrollBar>
-#include <QShortcut>
 
 namespace castello {
 
@@ -125,11 +123,7 @@ void ReviewSheet::build(const QString &subtitle, const Castle &target, Place pla
     QFrame *body
         = newFrame({}, newColumn({m_body, nullptr}, 0, {kSheetMargin, 0, kSheetMargin, 16}));
     QScrollArea *scroll = newScrollArea(body);
-    for (const auto &[key, step] : {std::pair(Qt::Key_PageDown, QAbstractSlider::SliderPageStepAdd),
-             std::pair(Qt::Key_PageUp, QAbstractSlider::SliderPageStepSub)}) {
-        new QShortcut(
-            key, this, [scroll, step] { scroll->verticalScrollBar()->triggerAction(step); });
-    }
+    addPageKeys(scroll, this);
 
     QPushButton *cancel = newButton(u"consentCancel"_s, tr("&Cancel"));
     m_go->setProperty("role", deletes ? u"danger"_s : u"primary"_s);

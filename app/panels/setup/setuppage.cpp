@@ -128,7 +128,7 @@ constexpr std::array kSetupTones {
 QLabel *newStatePill(SetupState state)
 {
     const QStringList texts {SetupPage::tr("Ready"),
-        SetupPage::tr("Warning"),
+        SetupPage::tr("Ready, with a warning"),
         SetupPage::tr("Not checked"),
         SetupPage::tr("To do"),
         SetupPage::tr("Failed")};
@@ -138,7 +138,7 @@ QLabel *newStatePill(SetupState state)
 
 QString progressText(const SetupStatus &status)
 {
-    return SetupPage::tr("%1 of %2 ready").arg(status.readyCount()).arg(status.checks().size());
+    return SetupPage::tr("%1 of %2 ready").arg(status.readyCount()).arg(status.stepCount());
 }
 
 } // namespace
@@ -190,7 +190,7 @@ void SetupPage::refresh()
     const QList<SetupCheck> checks = m_status->checks();
     m_title->setText(m_status->title());
     m_count->setText(m_status->isChecking() ? tr("Checking…") : progressText(*m_status));
-    m_progress->setMaximum(int(checks.size()));
+    m_progress->setMaximum(m_status->stepCount());
     m_progress->setValue(m_status->readyCount());
     if (!isVisible() || std::exchange(m_shown, checks) == checks) {
         return;
@@ -199,9 +199,11 @@ void SetupPage::refresh()
     const QString focused = isAncestorOf(focus) ? focus->objectName() : QString();
     if (focused.startsWith(u"setup.")) {
         m_again->setFocus(); // in case that button does not come back
+        m_isFocusParked = true;
     }
     clearLayout(m_cards);
     const auto next = std::ranges::find_if_not(checks, &SetupCheck::isReady);
+    QWidget *nextButton = nullptr;
     for (auto check = checks.cbegin(); check != checks.cend(); ++check) {
         QWidget *card = newCard(*check, check == next);
         m_cards->addWidget(card);
@@ -209,6 +211,13 @@ void SetupPage::refresh()
         if (auto *again = focused.isEmpty() ? nullptr : card->findChild<QWidget *>(focused)) {
             again->setFocus();
         }
+        for (QPushButton *button : card->findChildren<QPushButton *>()) {
+            nextButton = button->property("role") == u"primary"_s ? button : nextButton;
+        }
+    }
+    m_isFocusParked &= window()->focusWidget() == m_again;
+    if (m_isFocusParked && nextButton != nullptr) {
+        nextButton->setFocus();
     }
 }
 
@@ -219,7 +228,8 @@ QWidget *SetupPage::newCard(const SetupCheck &check, bool isNext)
     const bool isSingle = check.rows.size() == 1;
     QLabel *text = newParagraph(isSingle ? check.rows.first().text : look.purpose, u"muted"_s);
     text->setTextInteractionFlags(Qt::TextSelectableByMouse);
-    QLabel *pill = newStatePill(check.state());
+    QLabel *pill = check.topic == SetupTopic::Publishing ? newPill(tr("Reminders, not counted"))
+                                                         : newStatePill(check.state());
     pill->setObjectName(u"setupState."_s + look.name);
     QBoxLayout *head = newRow({new IconView(20, toneIcon(tone)),
                                   new IconView(32, itemTile(look.glyph)),
@@ -227,6 +237,8 @@ QWidget *SetupPage::newCard(const SetupCheck &check, bool isNext)
                                   pill},
         14);
     QBoxLayout *column = newColumn({head}, 6, {16, 11, 16, 11});
+    QList<QLabel *> labels;
+    int labelWidth = 0;
     for (const SetupRow &row : check.rows) {
         QLayout *fixes = newFixes(
             check.topic, row, row.state > SetupState::Warning && std::exchange(isNext, false));
@@ -235,13 +247,18 @@ QWidget *SetupPage::newCard(const SetupCheck &check, bool isNext)
             continue;
         }
         QLabel *label = newLabel(row.label, u"title"_s);
-        label->setMinimumWidth(row.label.isEmpty() ? 0 : std::max(110, label->sizeHint().width()));
+        labels.append(label);
+        labelWidth
+            = std::max({labelWidth, row.label.isEmpty() ? 0 : 110, label->sizeHint().width()});
         column->addLayout(newRow({label,
                                      new IconView(16, toneIcon(kSetupTones.at(size_t(row.state)))),
                                      {newParagraph(row.text, u"muted"_s), 1},
                                      fixes},
             8,
             {80, 0, 0, 0}));
+    }
+    for (QLabel *label : std::as_const(labels)) {
+        label->setMinimumWidth(labelWidth);
     }
     QFrame *card = newFrame(u"card"_s, column);
     card->setAccessibleName(look.title + u": "_s + pill->text());

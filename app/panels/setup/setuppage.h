@@ -45,6 +45,7 @@ private:
     QPushButton *m_again;
     QBoxLayout *m_cards;
     QList<SetupCheck> m_shown;
+    bool m_isFocusParked = false; ///< on m_again, until the next step has a button
 };
 
 /// The checklist's progress in a small card, with a button for the command that opens it.

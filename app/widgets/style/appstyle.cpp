@@ -6,8 +6,8 @@
 #include "qml/theme/theme.h"
 
 #include <QApplication>
-#include <QDialog>
 #include <QFile>
+#include <QKeyEvent>
 #include <QLabel>
 #include <QProxyStyle>
 #include <QPushButton>
@@ -28,7 +28,6 @@ public:
         : QProxyStyle(u"Fusion"_s)
     { }
 
-    /// Enter presses a button that has the keyboard, not only in dialogs.
     void polish(QWidget *widget) override
     {
         QProxyStyle::polish(widget);
@@ -37,12 +36,26 @@ public:
             label && label->textFormat() == Qt::AutoText) {
             label->setTextFormat(Qt::PlainText);
         }
-        auto *button = qobject_cast<QPushButton *>(widget);
-        if (button != nullptr && qobject_cast<QDialog *>(button->window()) == nullptr) {
-            button->setAutoDefault(true);
+        if (qobject_cast<QPushButton *>(widget) != nullptr) {
+            widget->installEventFilter(this);
         }
     }
     using QProxyStyle::polish;
+
+    /// Enter presses the button that has the focus, whether or not it is a dialog's default.
+    bool eventFilter(QObject *watched, QEvent *event) override
+    {
+        auto *button = qobject_cast<QPushButton *>(watched);
+        if (button != nullptr && event->type() == QEvent::KeyPress) {
+            const auto *press = static_cast<QKeyEvent *>(event);
+            if ((press->key() == Qt::Key_Return || press->key() == Qt::Key_Enter)
+                && (press->modifiers() & ~Qt::KeypadModifier) == Qt::NoModifier) {
+                button->click();
+                return true;
+            }
+        }
+        return QProxyStyle::eventFilter(watched, event);
+    }
 
     int pixelMetric(
         PixelMetric metric, const QStyleOption *option, const QWidget *widget) const override

@@ -47,6 +47,13 @@ QList<QAction *> findablesOf(
                 });
         }
     }
+    add(Text::tr("Set the versions, to upgrade Talos or Kubernetes"), [=] {
+        workspace->selection.select({});
+        workbench->goTo(u"inspector"_s);
+        if (auto *field = workbench->findChild<QWidget *>(u"field.talos"_s)) {
+            field->setFocus(Qt::ShortcutFocusReason);
+        }
+    });
     for (const QString &chart : workspace->session.castle().charts.keys()) {
         add(Text::tr("Helm values of %1").arg(chart),
             [=] { openYamlBlock(&workspace->session, chartPath(chart), workbench); });

@@ -110,7 +110,7 @@ QStringList searchWordsOf(const QString &id)
     } else if (id == u"edit.delete") {
         words = Text::tr("remove", "search words");
     } else if (id == u"go.drills") {
-        words = Text::tr("power,outage,crash", "search words");
+        words = Text::tr("power,power failure,power cut,outage,crash", "search words");
     } else if (id == u"castle.snapshot") {
         words = u"backup"_s;
     }

@@ -8,6 +8,7 @@
 #include "model/edit/newcastle.h"
 #include "qml/canvas/models/examples.h"
 
+#include <QDir>
 #include <QFile>
 #include <QFileDialog>
 #include <QFileInfo>
@@ -36,6 +37,14 @@ QString folderFor(const QString &path)
 {
     return path.isEmpty() ? QStandardPaths::writableLocation(QStandardPaths::DocumentsLocation)
                           : QFileInfo(path).absolutePath();
+}
+
+/// A castle needs a folder of its own, because its secrets and generated files are stored beside
+/// it.
+QString ownFolderFor(const QString &name)
+{
+    const QDir documents(QDir(folderFor({})).exists() ? folderFor({}) : QDir::homePath());
+    return documents.filePath(QFileInfo(name).fileName());
 }
 
 bool isCastleFile(const QString &path)
@@ -233,13 +242,18 @@ void FileCommands::save(const std::function<void()> &next)
 void FileCommands::saveAs(const std::function<void()> &next)
 {
     const DocumentSession &session = m_context.workspace->session;
-    auto *dialog = new QFileDialog(m_context.window, tr("Save the castle"));
+    const QString folder
+        = session.path().isEmpty() ? ownFolderFor(session.title()) : folderFor(session.path());
+    const bool isNewFolder = session.path().isEmpty() && QDir().mkdir(folder);
+    auto *dialog = new QFileDialog(m_context.window, tr("Save the castle"), folder);
+    if (isNewFolder) { // it is removed only if it is still empty
+        connect(dialog, &QObject::destroyed, [folder] { QDir().rmdir(folder); });
+    }
     dialog->setObjectName(u"saveDialog"_s);
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     dialog->setAcceptMode(QFileDialog::AcceptSave);
     dialog->setFileMode(QFileDialog::AnyFile);
     dialog->setNameFilters({tr("Castles (*.castle.yaml *.yaml *.yml)"), tr("All files (*)")});
-    dialog->setDirectory(folderFor(session.path()));
     dialog->selectFile(session.title() + u".castle.yaml"_s);
     connect(dialog, &QFileDialog::fileSelected, this, [this, next](const QString &path) {
         saveWithSuffix(path, next);
@@ -305,8 +319,8 @@ void FileCommands::write(const QString &path, const std::function<void()> &next)
     if (*identity == Identity::Renewed) {
         m_context.messages->post({u"copyMessage"_s,
             Message::Kind::Information,
-            tr("This copy has its own castle ID. The existing machines still belong to the "
-               "original castle; deploying the copy creates new machines."),
+            tr("This copy has its own castle ID. If the original castle has machines, it keeps "
+               "them; deploying the copy creates new machines."),
             {}});
     }
     Q_EMIT saved();

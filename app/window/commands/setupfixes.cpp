@@ -15,6 +15,7 @@
 #include "model/edit/castlechange.h"
 #include "model/edit/itempath.h"
 #include "model/edit/operators.h"
+#include "model/generate/flux/imageupdates.h"
 
 #include <QClipboard>
 #include <QDialog>
@@ -94,7 +95,7 @@ void SetupFixes::apply(SetupFix fix, const QString &argument)
         Q_EMIT connectWanted(argument);
         break;
     case SetupFix::WriteSiteFiles:
-        m_workspace->selection.reveal(appPath(argument));
+        m_workspace->selection.select(appPath(argument));
         m_actions->action(u"file.siteFiles"_s)->trigger();
         break;
     case SetupFix::EditItem:
@@ -143,7 +144,7 @@ void SetupFixes::applyAtSite(SetupFix fix, const QString &argument, const SiteRe
                     tr("Saving the key…"),
                     [=](const Say &, const std::stop_token &) { return saveAgeKey(site, file); },
                     [this](const QString &text) {
-                        succeed(text);
+                        succeed(text, true);
                         checkAgain();
                     });
             });
@@ -215,8 +216,13 @@ void SetupFixes::editRepository(const QString &key)
         u"repositoryDialog"_s,
         key == u"workloads" ? tr("Workloads repository") : tr("Infrastructure repository"),
         tr("Create the repository at your Git host first; it can be empty. An SSH URL uses your "
-           "ssh-agent or the keys in ~/.ssh. For an HTTPS URL, the checklist asks for a token."),
-        tr("Test connection"));
+           "ssh-agent or the keys in ~/.ssh.")
+            + u' '
+            + (key == u"workloads" && followsImages(before)
+                    ? tr("This castle needs an SSH URL, because Flux pushes each new version of "
+                         "its website.")
+                    : tr("For an HTTPS URL, the checklist asks for a token.")),
+        tr("Use and test this URL"));
     QLineEdit *url
         = dialog->addField(u"repositoryUrl"_s, u"URL"_s, repositoryIn(before, key).remote);
     url->selectAll();
@@ -230,9 +236,11 @@ void SetupFixes::editRepository(const QString &key)
         const DocumentChange edit = changeBetween(tr("Change the repository"), before, after);
         CastleDocument trial = m_workspace->session.document();
         const auto tried = trial.change(edit);
+        const QList<Diagnostic> known = m_workspace->session.diagnostics();
         for (const Diagnostic &finding : trial.diagnostics()) {
             if (finding.severity == Severity::Error
-                && finding.subject.startsWith(u"gitops."_s + key)) {
+                && (finding.subject.startsWith(u"gitops."_s + key)
+                    || !std::ranges::contains(known, finding.summary, &Diagnostic::summary))) {
                 return finding.summary + u'\n' + finding.detail;
             }
         }

@@ -129,10 +129,15 @@ void WebsiteCommands::review(const QString &app, const QString &folder)
         succeed(tr("The files in %1 are up to date.").arg(shown));
         return;
     }
+    const bool isSite
+        = !QDir(folder).entryList({u"hugo.*"_s, u"config.*"_s, u"config"_s}).isEmpty();
     auto *dialog = new FormDialog(m_parent,
         u"siteFilesDialog"_s,
         tr("Build files for the Hugo site “%1”").arg(app),
-        tr("These files are written into %1.").arg(shown),
+        (isSite ? tr("These files are written into %1.")
+                : tr("%1 does not look like a Hugo site: it has no hugo.toml or other "
+                     "configuration. These files are written into it if you continue."))
+            .arg(shown),
         tr("Write the site's files"));
     QStringList paths;
     for (SiteFileChange &change : changes) {

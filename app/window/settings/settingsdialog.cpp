@@ -225,7 +225,8 @@ Preferences SettingsDialog::chosen() const
     preferences.scheme = Theme::Scheme(m_theme->currentData().toInt());
     preferences.keyStore = m_keyStore->currentData().toString();
     if (preferences.keyStore == kFileStore) {
-        preferences.keyStore += m_keyFile->text().trimmed();
+        const QString file = m_keyFile->text().trimmed();
+        preferences.keyStore += file.isEmpty() ? m_keyFile->placeholderText() : file;
     }
     preferences.labSpeed = m_labSpeed->value();
     preferences.autosaveSeconds = m_autosave->value();

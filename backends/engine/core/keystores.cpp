@@ -21,7 +21,7 @@ Result<std::shared_ptr<KeyStore>> openKeyStore(
     if (name == "environment"_L1) {
         return std::make_shared<EnvironmentKeyStore>();
     }
-    if (name.startsWith("file:"_L1)) {
+    if (name.startsWith("file:"_L1) && name != "file:"_L1) {
         QString path = QDir::fromNativeSeparators(name.sliced(5));
         if (path.startsWith("~/"_L1)) { // no shell has read it
             path.replace(0, 1, QDir::homePath());

@@ -8,6 +8,7 @@
 #include "backends/git/gitaccess.h"
 #include "backends/git/knownhosts.h"
 #include "model/base/text.h"
+#include "model/edit/alterations.h"
 #include "model/generate/flux/imageupdates.h"
 
 #include <QDir>
@@ -18,14 +19,34 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-Async<SetupRow> checkRepository(
-    SetupRow row, GitRemote remote, std::optional<Error> trouble, std::stop_token stop)
+/// `trouble` is why there is no token for an HTTPS remote. A new token is sent only on request.
+Async<SetupRow> checkRepository(SetupRow row,
+    GitRemote remote,
+    std::optional<Error> trouble,
+    bool isRequested,
+    std::stop_token stop)
 {
     row.fixes = {SetupFix::EditRepository, SetupFix::CheckAgain};
     row.state = SetupState::ToDo;
-    if (trouble) {
+    if (remote.url.contains(kExampleGitHost) || remote.url.contains(u"github.com/you/")) {
+        row.text
+            = Text::tr("%1 is an example. Enter the URL of your own repository.").arg(remote.url);
+        row.fixes = {SetupFix::EditRepository};
+    } else if (trouble && trouble->code == ErrorCode::NotFound && trouble->detail.isEmpty()) {
+        row.text = Text::tr("%1: enter its access token under “Other secrets”.").arg(remote.url);
+    } else if (trouble && trouble->code == ErrorCode::PermissionDenied && !isRequested) {
+        row.text
+            = Text::tr("%1: test the connection to send the token to this server.").arg(remote.url);
+        row.fixes = {SetupFix::CheckAgain, SetupFix::EditRepository};
+    } else if (trouble) {
+        row.state = SetupState::Failed;
         row.text = trouble->toString();
     } else if (remote.url.startsWith(u"ssh://") && knownHostLines(remote.url).isEmpty()) {
+        if (const auto key = co_await readHostKey(remote.url, stop); !key) {
+            row.state = SetupState::Failed;
+            row.text = key.error().toString();
+            co_return row;
+        }
         row.text
             = Text::tr("%1: this computer does not know the server's SSH key yet.").arg(remote.url);
         row.fixes = {SetupFix::TrustServer, SetupFix::EditRepository};
@@ -84,20 +105,24 @@ Async<SetupRow> deployKeyRow(SitePointer site, std::stop_token stop)
 
 } // namespace
 
-Async<SetupCheck> checkRepositories(SitePointer site, std::stop_token stop)
+Async<SetupCheck> checkRepositories(SitePointer site, bool isRequested, std::stop_token stop)
 {
     SetupCheck check {SetupTopic::Git};
     if (site->workloads) {
         const SetupRow blank {.label = Text::tr("Workloads"), .argument = u"workloads"_s};
-        CASTELLO_CO_TRY(
-            row, checkRepository(blank, site->workloads->remote, site->workloadsTrouble, stop));
+        CASTELLO_CO_TRY(row,
+            checkRepository(
+                blank, site->workloads->remote, site->workloadsTrouble, isRequested, stop));
         check.rows.append(row);
     }
     if (site->infrastructure) {
         const SetupRow blank {.label = Text::tr("Infrastructure"), .argument = u"infrastructure"_s};
         CASTELLO_CO_TRY(row,
-            checkRepository(
-                blank, site->infrastructure->remote, site->infrastructureTrouble, stop));
+            checkRepository(blank,
+                site->infrastructure->remote,
+                site->infrastructureTrouble,
+                isRequested,
+                stop));
         check.rows.append(row);
     }
     co_return check;

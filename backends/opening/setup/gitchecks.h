@@ -7,7 +7,8 @@
 namespace castello {
 
 /// Whether this computer can push to the castle's repositories. Precondition: findTokens has run.
-[[nodiscard]] Async<SetupCheck> checkRepositories(SitePointer site, std::stop_token stop);
+[[nodiscard]] Async<SetupCheck> checkRepositories(
+    SitePointer site, bool isRequested, std::stop_token stop);
 
 /// Whether the workloads repository accepts Flux's key. Precondition: its URL is `ssh://`.
 [[nodiscard]] Async<SetupCheck> checkDeployKey(SitePointer site, std::stop_token stop);

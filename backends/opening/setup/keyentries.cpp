@@ -134,6 +134,17 @@ Async<void> backUpAgeKey(std::shared_ptr<KeyStore> keys, QString file, QString c
     co_return recordBackup(recipient, file);
 }
 
+bool isKeychainUnusable(const Error &error)
+{
+    return error.message.contains(u"--keys file:PATH"); // the same in every language
+}
+
+QString unusableKeychainText()
+{
+    return Text::tr("The system keychain is missing or locked. Unlock it, or keep your secrets in "
+                    "a file with a passphrase.");
+}
+
 std::optional<AgeKeyBackup> findAgeKeyBackup(const QString &recipient)
 {
     const QJsonValue record = backupRecords().value(recipient);

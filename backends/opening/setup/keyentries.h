@@ -34,4 +34,9 @@ struct AgeKeyBackup
 /// missing, since it belongs on a removable drive.
 [[nodiscard]] std::optional<AgeKeyBackup> findAgeKeyBackup(const QString &recipient);
 
+/// Whether the error says that the system keychain cannot be used.
+[[nodiscard]] bool isKeychainUnusable(const Error &error);
+/// Replaces that error's text where a button offers the passphrase file.
+[[nodiscard]] QString unusableKeychainText();
+
 } // namespace castello

@@ -13,7 +13,7 @@ SetupCheck publishingSteps(const Castle &castle)
 {
     SetupCheck check {SetupTopic::Publishing};
     const auto add = [&check](const QString &label, const QString &text) {
-        check.rows << SetupRow {label, SetupState::Warning, text};
+        check.rows << SetupRow {label, SetupState::Unchecked, text};
     };
     const Traefik traefik = castle.components.traefik.value_or(Traefik());
     bool hasHost = false;
@@ -22,9 +22,9 @@ SetupCheck publishingSteps(const Castle &castle)
             continue;
         }
         check.rows << SetupRow {Text::tr("Website files"),
-            SetupState::Warning,
-            Text::tr("Add the Containerfile, nginx.conf and the workflow to the repository of %1, "
-                     "and push to %2.")
+            SetupState::Unchecked,
+            Text::tr("The Hugo site of %1 has a Git repository of its own; “hugo new site” starts "
+                     "one. Write the build files into your copy of it, and push to %2.")
                 .arg(name, app.follow),
             {SetupFix::WriteSiteFiles},
             name};

@@ -5,6 +5,7 @@
 #include "backends/engine/core/locate.h"
 #include "backends/engine/core/site.h"
 #include "backends/engine/preflight/addresscheck.h"
+#include "backends/http/tcpprobe.h"
 #include "backends/opening/setup/gitchecks.h"
 #include "backends/opening/setup/keyentries.h"
 #include "backends/opening/setup/publishingsteps.h"
@@ -19,8 +20,10 @@
 
 #include <QDir>
 #include <QLocale>
+#include <QUrl>
 
 #include <algorithm>
+#include <array>
 
 namespace castello {
 
@@ -93,6 +96,28 @@ Async<SetupCheck> checkProviders(ClusterPointer cluster, std::stop_token stop)
     co_return check;
 }
 
+/// A scan of a network that this computer cannot reach finds nothing. The evidence is a server in
+/// the network, which has answered before this check, or any response of its gateway.
+Async<bool> isNetworkReachable(ClusterPointer cluster, Network network, std::stop_token stop)
+{
+    for (const ProviderSettings &provider : std::as_const(cluster->castle.providers)) {
+        const auto server = IpAddress::parse(QUrl(serverOf(provider)).host());
+        if (server && network.cidr.contains(*server)) {
+            co_return true;
+        }
+    }
+    constexpr std::array<quint16, 4> kRouterPorts {53, 80, 443, 22};
+    for (const quint16 port : kRouterPorts) {
+        const SocketAddress gateway {network.gateway->toString(), port};
+        CASTELLO_CO_TRY(
+            presence, probeTcp(gateway, cluster->site->addresses, std::chrono::seconds(1), stop));
+        if (presence != TcpPresence::Silent) {
+            co_return true;
+        }
+    }
+    co_return false;
+}
+
 Async<SetupCheck> scanAddresses(ClusterPointer cluster, std::stop_token stop)
 {
     CASTELLO_CO_TRY(findings, checkFreeAddresses(cluster, stop));
@@ -100,7 +125,25 @@ Async<SetupCheck> scanAddresses(ClusterPointer cluster, std::stop_token stop)
     for (const Diagnostic &finding : std::as_const(findings)) {
         check.rows << rowOfFinding({}, finding, SetupFix::EditItem, finding.subject);
     }
-    if (findings.isEmpty()) {
+    for (const Network &network : std::as_const(cluster->castle.networks)) {
+        const auto isInside = [&network](const Machine &machine) {
+            return !machine.interfaces.isEmpty() && network.cidr.contains(machine.address());
+        };
+        if (!network.gateway || std::ranges::none_of(cluster->machines, isInside)) {
+            continue;
+        }
+        CASTELLO_CO_TRY(isReachable, isNetworkReachable(cluster, network, stop));
+        if (!isReachable) {
+            check.rows << SetupRow {{},
+                SetupState::Warning,
+                Text::tr("The gateway %1 does not respond, so the scan may have missed devices. "
+                         "Make sure that this computer can reach %2: a deploy connects to each "
+                         "machine.")
+                    .arg(network.gateway->toString(), network.cidr.toString()),
+                {SetupFix::CheckAgain}};
+        }
+    }
+    if (check.rows.isEmpty()) {
         check.rows << SetupRow {{},
             SetupState::Ready,
             Text::tr("No device responds at the addresses that the next deploy will use. Keep them "
@@ -144,8 +187,8 @@ Async<SetupCheck> checkAgeKey(SitePointer site)
         backup ? Text::tr("The backup of your age key was verified on %1. It is in the file %2")
                      .arg(QLocale().toString(backup->verified, QLocale::ShortFormat),
                          QDir::toNativeSeparators(backup->file))
-               : Text::tr(
-                     "Without a backup, losing this computer means losing the cluster's secrets."),
+               : Text::tr("Without a backup, losing this computer means losing the cluster's "
+                          "secrets. The backup is not encrypted, so keep it on another device."),
         {SetupFix::BackUpAgeKey}};
     const bool hasAppSecrets = std::ranges::any_of(site->castle.apps, [](const App &app) {
         return !app.secrets.isEmpty() || !app.credentials.isEmpty();
@@ -238,7 +281,8 @@ Async<void> checkSetup(SiteRequest request, ReportCheck report, std::stop_token 
         report({SetupTopic::KeyStore,
             {{{},
                 SetupState::Failed,
-                entry.error().toString(),
+                isKeychainUnusable(entry.error()) ? unusableKeychainText()
+                                                  : entry.error().toString(),
                 {SetupFix::UsePassphraseFile, SetupFix::CheckAgain}}}});
         co_return {};
     }
@@ -270,7 +314,8 @@ Async<void> checkSetup(SiteRequest request, ReportCheck report, std::stop_token 
     }
     if (topics.contains(SetupTopic::Git)) {
         CASTELLO_CO_CHECK(findTokens(*site, request.logins, stop));
-        CASTELLO_CO_CHECK(reportWhenDone(SetupTopic::Git, checkRepositories(*site, stop), report));
+        CASTELLO_CO_CHECK(reportWhenDone(
+            SetupTopic::Git, checkRepositories(*site, request.logins.canAsk(), stop), report));
     }
     if (topics.contains(SetupTopic::DeployKey)) {
         CASTELLO_CO_CHECK(

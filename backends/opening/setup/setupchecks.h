@@ -64,7 +64,16 @@ struct SetupCheck
 
     /// That of its worst row.
     [[nodiscard]] SetupState state() const;
-    [[nodiscard]] bool isReady() const { return state() <= SetupState::Warning; }
+    /// Whether it counts in the progress. KeyStore appears only while it fails.
+    [[nodiscard]] bool isStep() const
+    {
+        return topic != SetupTopic::Publishing && topic != SetupTopic::KeyStore;
+    }
+    /// Publishing is a list of reminders, which no deploy waits for.
+    [[nodiscard]] bool isReady() const
+    {
+        return topic == SetupTopic::Publishing || state() <= SetupState::Warning;
+    }
     friend bool operator==(const SetupCheck &, const SetupCheck &) = default;
 };
 

@@ -92,7 +92,7 @@ void ItemDrawer::drawHeading(const CanvasItem &item, QRectF room)
     }
     if (m_isDetailed) {
         room = {room.left(), room.center().y() - 19, room.width(), 19};
-        double right = whole.right() - 12 - (hasMeters(item) ? kMeterWidth + 12 : 0);
+        double right = whole.right() - 12 - (hasMeters(item) ? kMeterWidth + 16 : 0);
         for (const Badge &badge : item.badges) {
             right -= pillWidth(badge.text) + 8;
         }

@@ -270,10 +270,17 @@ void ItemDrawer::drawNetwork(const CanvasItem &item)
     const double title = textWidth(item.title, kNameText);
     const bool fitsBeside = title + 10 + textWidth(item.detail, kDetailText) <= room.width();
     const double growth = title * (atLeast(kReadable, kNameText.size) / kNameText.size - 1);
-    drawDetail(fitsBeside ? room.adjusted(title + 10, 0, 0, 0).translated(growth, 0)
-                          : room.translated(0, 25),
-        item.detail,
-        m_colors.palette.textMuted);
+    const QRectF beside = room.adjusted(title + 10 + growth, 0, m_isDetailed ? growth : 0, 0);
+    const QRectF below = room.translated(0, 25);
+    if (m_isDetailed) {
+        drawDetail(fitsBeside ? beside : below, item.detail, m_colors.palette.textMuted);
+    } else if (m_options.zoom >= kPillZoom) { // its first fact stays, a little larger
+        const QString fact = item.detail.section(u" · "_s, 0, 0);
+        drawName(textWidth(fact, kDetailText) <= beside.width() ? beside : below,
+            fact,
+            kDetailText,
+            m_colors.palette.textMuted);
+    }
 }
 
 void ItemDrawer::drawNote(const CanvasItem &item)

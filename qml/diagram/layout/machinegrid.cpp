@@ -291,10 +291,11 @@ private:
     void placeNetworkLabels(const QList<double> &lines)
     {
         constexpr double kMargin = 10;
+        constexpr double kGrowth = 1.3; // of the texts, when the diagram is zoomed out
         double labelsEnd = m_left;
         for (CanvasItem *network : all(Shape::Network)) {
-            const double wanted = textWidth(network->title, kNameText)
-                + textWidth(network->detail, kDetailText) + kMargin;
+            const double wanted = kGrowth * textWidth(network->title, kNameText)
+                + kGrowth * textWidth(network->detail, kDetailText) + kMargin;
             network->extent = network->area;
             network->extent.setRight(
                 std::min(m_left + wanted, lines.isEmpty() ? m_right : lines.first() - kMargin));

@@ -79,6 +79,11 @@ QStringList wrappedText(const QString &text, Lettering lettering, double width)
     return lines;
 }
 
+double lineLabelWidth(const QString &text)
+{
+    return textWidth(text, kNameText);
+}
+
 double pillWidth(const QString &text)
 {
     return textWidth(text, kLabelText) + 20;

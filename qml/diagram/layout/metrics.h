@@ -44,6 +44,8 @@ inline constexpr Lettering kNoteText {13, false};
 [[nodiscard]] QStringList wrappedText(const QString &text, Lettering lettering, double width);
 
 [[nodiscard]] double pillWidth(const QString &text);
+/// Of a line's label. It has room to grow when the diagram is zoomed out.
+[[nodiscard]] double lineLabelWidth(const QString &text);
 /// Holds the whole title and the badges. A very long detail is elided.
 [[nodiscard]] double cardWidth(const CanvasItem &item);
 

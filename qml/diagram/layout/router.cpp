@@ -154,7 +154,7 @@ Route routeOf(const SceneLine &line, const Scene &scene, const QList<QRectF> &ca
 /// Above the ends of horizontal segments, then beside vertical ones.
 QList<QRectF> labelPlaces(const SceneLine &line)
 {
-    const QSizeF size(textWidth(line.label, kLabelText), kLabelHeight);
+    const QSizeF size(lineLabelWidth(line.label), kLabelHeight);
     QList<QRectF> above;
     QList<QRectF> beside;
     for (qsizetype i = line.points.size() - 1; i > 0; --i) {

@@ -17,7 +17,7 @@ constexpr double kFrameFooter = 32;
 constexpr double kFirstRow = kFrameTop + 32;
 constexpr double kRowPitch = 100;
 constexpr double kColumnGap = 40;
-constexpr double kSmallestService = 180;
+constexpr double kSmallestService = 212; ///< so that most names keep their icon from afar
 constexpr double kSmallestWorkload = 300;
 constexpr double kTrunkGap = 36; ///< from the applications to the line that comes down from Flux
 
@@ -40,7 +40,7 @@ void placeInCells(const QList<CanvasItem *> &services, const Scene &scene)
     QHash<const CanvasItem *, double> heights;
     for (const SceneLine &line : scene.lines) {
         if (isWorkload(scene.items.at(line.to)) && line.end.side == Qt::LeftEdge) {
-            labelRoom = std::max(labelRoom, textWidth(line.label, kLabelText) + 52);
+            labelRoom = std::max(labelRoom, lineLabelWidth(line.label) + 52);
         } else if (!line.lane && isWorkload(scene.items.at(line.from))) {
             heights[&scene.items.at(line.from)] = line.start.offset.value_or(0) + kFirstPort;
         }

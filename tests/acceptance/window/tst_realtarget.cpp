@@ -22,6 +22,7 @@
 #include <QObject>
 #include <QProcess>
 #include <QQuickWidget>
+#include <QTcpServer>
 #include <QTest>
 #include <QUrl>
 
@@ -42,15 +43,23 @@ class RoutesToLab : public AddressMap
 public:
     explicit RoutesToLab(const LabClient &lab)
         : m_lab(lab)
-    { }
+    {
+        m_router.listen(QHostAddress::LocalHost);
+    }
 
     Async<SocketAddress> resolve(SocketAddress address, std::stop_token stop) const override
     {
+        if (hasRouter && address.host == u"192.168.1.1") {
+            address = {u"127.0.0.1"_s, m_router.serverPort()};
+        }
         return address.host == u"127.0.0.1" ? m_direct.resolve(address, stop)
                                             : m_lab.resolve(address, stop);
     }
 
+    bool hasRouter = false;
+
 private:
+    QTcpServer m_router;
     LabAddressMap m_lab;
     DirectAddressMap m_direct;
 };
@@ -83,6 +92,7 @@ class TestRealTarget : public QObject
     std::optional<WindowUser> m_user;
     GitServer m_git;
     LabCredentials m_lab;
+    std::shared_ptr<RoutesToLab> m_routes;
     bool m_hasFailed = false;
 
     [[nodiscard]] Workspace &workspace() { return *m_user->window().workspace(); }
@@ -139,9 +149,9 @@ private Q_SLOTS:
             && QFile::link(m_git.path(u"remote.git"_s), forFlux));
         QVERIFY(QDir().mkpath(m_git.path(u"castle"_s)));
         const QDateTime time = QDateTime::fromString(await(lab.status({}))->time, Qt::ISODate);
-        workspace().access.environment = {std::make_shared<RoutesToLab>(lab),
-            std::make_shared<LabTime>(time),
-            std::chrono::hours(1)};
+        m_routes = std::make_shared<RoutesToLab>(lab);
+        workspace().access.environment
+            = {m_routes, std::make_shared<LabTime>(time), std::chrono::hours(1)};
     }
     void init() { QVERIFY2(!m_hasFailed, "an earlier step failed"); }
     void cleanup() { m_hasFailed |= QTest::currentTestFailed(); }
@@ -155,7 +165,7 @@ private Q_SLOTS:
         QString text = m_user->textOf(u"textEditor"_s);
         text.replace(u"ssh://git@github.com/you/homelab-infra"_s, m_git.url() + u"-typo"_s)
             .replace(u"ssh://git@github.com/you/homelab"_s, m_git.url())
-            .replace(u"\"nfs://nas.lan:/backups/homelab\""_s,
+            .replace(u"\"nfs://nas.example.com:/backups/homelab\""_s,
                 u"'s3://castles@garage/homelab/', endpoint: 'https://s3.lan'"_s);
         text
             += u"sources: {imageFactory: '%1', fluxReleases: '%1/flux', authorities: {'%2': '%3'}}\n"_s
@@ -197,7 +207,11 @@ private Q_SLOTS:
         m_user->fill(u"providerSecret"_s, QString::fromUtf8(m_lab.token.reveal()));
         m_user->press(u"providerConnect"_s);
         m_user->press(u"providerImport"_s);
-        expect(u"addresses"_s, u"Ready"_s);
+        expect(u"addresses"_s, u"Ready, with a warning"_s); // the gateway is silent
+        m_routes->hasRouter = true;
+        fix(u"addresses.again"_s);
+        m_user->waitUntil(u"the scan"_s,
+            [this] { return m_user->textOf(u"setupState.addresses"_s) == u"Ready"; });
     }
 
     void setsUpGit()
@@ -210,6 +224,14 @@ private Q_SLOTS:
             u"trustGitServerQuestion"_s, QString::fromUtf8(keygen.readAll().split(' ').at(1)));
         m_user->press(u"trustGitServer"_s);
         expect(u"git"_s, u"Failed"_s);
+        fix(u"infrastructure.url"_s);
+        m_user->fill(u"repositoryUrl"_s, u"ssh://git@127.0.0.1:1/castle"_s);
+        m_user->press(u"formAccept"_s);
+        m_user->waitUntil(u"the failed test"_s, [this] {
+            const QWidget *again = m_user->see(u"setup.infrastructure.again"_s);
+            return again != nullptr
+                && again->accessibleDescription().contains(u"cannot be reached");
+        });
         fix(u"infrastructure.url"_s);
         m_user->fill(u"repositoryUrl"_s, m_git.url() + u"-infra"_s);
         m_user->press(u"formAccept"_s);
@@ -231,7 +253,7 @@ private Q_SLOTS:
         m_user->press(u"formAccept"_s);
         expect(u"secrets"_s, u"Ready"_s);
         fix(u"file.save"_s);
-        m_user->waitForText(u"setupProgress"_s, u"8 of 8 ready"_s);
+        m_user->waitForText(u"setupProgress"_s, u"7 of 7 ready"_s);
     }
 
     void deploys()

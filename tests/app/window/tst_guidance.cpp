@@ -1,7 +1,10 @@
 // SPDX-FileCopyrightText: 2026 The Castello developers
 // SPDX-License-Identifier: Apache-2.0
 // The window tells a new user what happens, and contradicts itself nowhere.
+#include "app/panels/inspector/helpbox.h"
 #include "app/panels/runview/runmodel.h"
+#include "app/widgets/messagearea.h"
+#include "app/widgets/parts.h"
 #include "app/widgets/style/appstyle.h"
 #include "app/window/commandpalette/commandmodel.h"
 #include "app/window/commandpalette/findables.h"
@@ -15,10 +18,14 @@
 #include "tests/support/windowstage.h"
 
 #include <QApplication>
+#include <QComboBox>
+#include <QFileDialog>
 #include <QLabel>
+#include <QLineEdit>
 #include <QPushButton>
 #include <QScrollArea>
 #include <QScrollBar>
+#include <QSignalSpy>
 #include <QTest>
 #include <QTreeView>
 
@@ -69,7 +76,106 @@ private Q_SLOTS:
         workspace().access.setPlace(Place::Lab);
         QCOMPARE(find<QPushButton>("problemCount")->text().left(2), u"0 "_s);
         workspace().access.setPlace(Place::Providers);
-        QCOMPARE(find<QPushButton>("problemCount")->text().left(2), u"4 "_s);
+        QCOMPARE(find<QPushButton>("problemCount")->text().left(2), u"5 "_s);
+    }
+
+    void theChecklistNamesExampleValuesAndLeadsToThem()
+    {
+        workspace().access.setPlace(Place::Providers);
+        workbench()->setMode(Workbench::Mode::Setup);
+        QTRY_VERIFY(find("setup.file.problems"));
+        CASTELLO_SAYS(find("setup.file.problems")->accessibleDescription(), u"5 example value");
+        workspace().selection.reveal(u"apps.blog"_s);
+        QCOMPARE(workbench()->mode(), Workbench::Mode::Design);
+    }
+
+    void aRepositoryUrlThatBreaksTheCastleIsRefused()
+    {
+        Q_EMIT workbench()->fixWanted(SetupFix::EditRepository, u"workloads"_s);
+        find<QLineEdit>("repositoryUrl")->setText(u"https://127.0.0.1:1/homelab.git"_s);
+        find<QPushButton>("formAccept")->click();
+        CASTELLO_SAYS(find<QLabel>("formError")->text(), u"Use an ssh:// URL");
+        QVERIFY(!workspace().session.isModified());
+    }
+
+    void theInspectorLeadsBackToTheCastle()
+    {
+        QVERIFY(!find("inspectCastle")->isVisible());
+        workspace().selection.select(u"apps.wiki"_s);
+        find<QPushButton>("inspectCastle")->click();
+        QTRY_VERIFY(find("field.talos")->isVisible());
+    }
+
+    void anEmptyKeyFileSettingMeansTheSuggestedFile()
+    {
+        m_stage->window->actionRegistry()->action(u"file.settings"_s)->trigger();
+        auto *store = find<QComboBox>("keyStoreChoice");
+        store->setCurrentIndex(store->findData(u"file:"_s));
+        qobject_cast<QDialog *>(store->window())->accept();
+        CASTELLO_SAYS(workspace().access.keyStore().value()->description(), u"castello-keys.age");
+    }
+
+    void enterEditsTheItemThatTheSearchFound()
+    {
+        workbench()->goTo(u"canvas"_s);
+        m_stage->window->actionRegistry()->action(u"view.commandPalette"_s)->trigger();
+        QTest::keyClicks(find("commandSearch"), u"wiki"_s);
+        QTest::keyClick(find("commandSearch"), Qt::Key_Return);
+        QTRY_COMPARE(QApplication::focusWidget(), find("canvasQuick"));
+        QTest::keyClick(QApplication::focusWidget(), Qt::Key_Return);
+        QVERIFY(find("inspectorForm")->isAncestorOf(QApplication::focusWidget()));
+    }
+
+    void theFirstSaveOffersAFolderAndLeavesNoEmptyOne()
+    {
+        m_stage->window->openSample();
+        m_stage->window->actionRegistry()->action(u"file.saveAs"_s)->trigger();
+        auto *dialog = find<QFileDialog>("saveDialog");
+        const QDir folder = dialog->directory();
+        QCOMPARE(folder.dirName(), workspace().session.title());
+        delete dialog;
+        QVERIFY(!folder.exists());
+    }
+
+    void enterPressesTheFocusedButtonAndNoOther()
+    {
+        QDialog dialog;
+        auto *other = new QPushButton;
+        other->setAutoDefault(false);
+        other->ensurePolished(); // before it is in the dialog, as a layout can do
+        auto *focused = new QPushButton;
+        focused->setAutoDefault(false);
+        dialog.setLayout(newColumn({other, focused}));
+        dialog.show();
+        const QSignalSpy otherClicks(other, &QPushButton::clicked);
+        const QSignalSpy clicks(focused, &QPushButton::clicked);
+        QTest::keyClick(focused, Qt::Key_Return);
+        QCOMPARE(clicks.size(), 1);
+        QCOMPARE(otherClicks.size(), 0);
+    }
+
+    void aNewMessageReplacesReportsOfSuccess()
+    {
+        MessageArea messages;
+        messages.post({u"failed"_s, Message::Kind::Error, u"It failed."_s, {}});
+        messages.post({u"done"_s, Message::Kind::Success, u"It is done."_s, {}});
+        messages.post({u"next"_s, Message::Kind::Information, u"There is more."_s, {}});
+        QVERIFY(messages.findChild<QWidget *>(u"failed"_s));
+        QVERIFY(!messages.findChild<QWidget *>(u"done"_s));
+    }
+
+    void theFocusedFieldStaysInViewAndItsHelpLeavesWithIt()
+    {
+        workspace().selection.select(u"apps.blog"_s);
+        QWidget *field = find("field.replicas");
+        field->setFocus();
+        QTRY_VERIFY(m_stage->window->findChild<HelpBox *>()->isVisible());
+        workbench()->goTo(u"canvas"_s);
+        QVERIFY(!m_stage->window->findChild<HelpBox *>()->isVisible());
+        field->setFocus();
+        m_stage->window->resize(m_stage->window->width(), 540);
+        QTRY_COMPARE(m_stage->window->height(), 540);
+        QTRY_COMPARE(field->visibleRegion().boundingRect().height(), field->height());
     }
 
     void anOutdatedPlanDoesNotSayThatNothingChanges()
@@ -126,6 +232,9 @@ private Q_SLOTS:
         QCOMPARE(firstHit(u"blog logs"_s), u"Log of blog/blog"_s);
         QCOMPARE(firstHit(u"helm values"_s), u"Helm values of headlamp"_s);
         QCOMPARE(firstHit(u"power"_s), u"Go to Failure drills"_s);
+        QCOMPARE(firstHit(u"power failure"_s), u"Go to Failure drills"_s);
+        QCOMPARE(
+            firstHit(u"upgrade talos"_s), u"Set the versions, to upgrade Talos or Kubernetes"_s);
         QCOMPARE(firstHit(u"changed"_s), u"Code"_s);
         QCOMPARE(firstHit(u"add worker"_s), u"Add a machine to worker"_s);
         QVERIFY(firstHit(u"de"_s).startsWith(u"De"));

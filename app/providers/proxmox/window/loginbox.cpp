@@ -83,6 +83,8 @@ void LoginBox::followKind()
 {
     m_nameLabel->setText(isPerson() ? tr("&User") : tr("Token &ID"));
     m_secretLabel->setText(isPerson() ? tr("Pas&sword") : tr("Token &secret"));
+    m_secret->setPlaceholderText(
+        isPerson() ? QString() : tr("The secret of the token ID above, or ID=SECRET"));
     m_name->setToolTip(isPerson()
             ? tr("Include the realm, for example root@pam or name@pve")
             : tr("USER@REALM!NAME, as Proxmox lists it under Permissions, API Tokens"));
@@ -107,8 +109,8 @@ void LoginBox::setPlace(const QString &store, const QString &entry)
 {
     m_store = store;
     m_entry = entry;
-    QString text = tr("The secret is stored as “%1” in %2, never in the castle file. Leave empty "
-                      "to use the stored value.")
+    QString text = tr("The secret is stored as “%1” in %2, never in the castle file. If it is "
+                      "already stored, leave the field empty.")
                        .arg(entry, store);
     if (isPerson()) {
         text += u' ' + tr("A two-factor code is requested when needed and never stored.");

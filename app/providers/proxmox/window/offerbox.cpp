@@ -85,7 +85,8 @@ OfferBox::OfferBox(QWidget *parent)
     , m_hosts(new QListWidget(this))
     , m_form(new QFormLayout(this))
     , m_storageNote(new QLabel(this))
-    , m_authority(new QCheckBox(tr("Trust the server's certificate authorit&y"), this))
+    , m_authority(new QCheckBox(
+          tr("Trust the server's CA, so that &you need not confirm its next certificate"), this))
 {
     m_form->setVerticalSpacing(Theme::instance()->gap());
     addHosts();
@@ -122,7 +123,7 @@ void OfferBox::addChoices()
     m_authority->setObjectName(u"providerAuthority"_s);
     m_authority->setToolTip(tr("Proxmox renews a server's certificate within two years. Its CA is "
                                "valid for ten years and signs the certificates of all hosts"));
-    m_form->addRow(QString(), m_authority);
+    m_form->addRow(m_authority);
     connect(m_authority, &QCheckBox::toggled, this, &OfferBox::changed);
 }
 
@@ -152,6 +153,11 @@ void OfferBox::connectProviders(const QStringList &networks)
             tr("Bridge for %1").arg(network),
             tr("Proxmox bridge or VNet that connects to this network"));
         m_bridges.insert(network, choice);
+    }
+    delete m_form->takeRow(m_authority).fieldItem; // it stays the last row
+    m_form->addRow(m_authority);
+    if (!networks.isEmpty()) {
+        setTabOrder(m_bridges.value(networks.last()), m_authority);
     }
 }
 

@@ -8,6 +8,7 @@
 #include "app/providers/proxmox/window/verdictbox.h"
 #include "app/widgets/confirmation.h"
 #include "app/widgets/noticebar.h"
+#include "backends/opening/setup/keyentries.h"
 #include "backends/providers/proxmox/openproxmox.h"
 #include "backends/providers/proxmox/preflight/grants.h"
 #include "model/edit/alterations.h"
@@ -50,6 +51,7 @@ ProviderDialog::ProviderDialog(Workspace *workspace, const QString &key, QWidget
     , m_doing(new QLabel(this))
     , m_progress(new QProgressBar(this))
     , m_stop(new QPushButton(tr("Sto&p"), this))
+    , m_useKeyFile(new QPushButton(tr("Use a passphrase file…"), this))
     , m_import(new QPushButton(this))
 {
     setObjectName(u"providerDialog"_s);
@@ -126,13 +128,17 @@ void ProviderDialog::addFoot()
     auto *buttons = new QDialogButtonBox(this);
     m_import->setObjectName(u"providerImport"_s);
     m_import->setProperty("role", u"primary"_s);
-    m_import->setText(tr("Import hosts to the can&vas"));
+    m_import->setText(tr("Sa&ve and use this server"));
     buttons->addButton(m_import, QDialogButtonBox::ActionRole);
     QPushButton *close = buttons->addButton(tr("Cancel"), QDialogButtonBox::RejectRole);
     close->setAutoDefault(false);
     m_import->setAutoDefault(false);
     connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
+    m_useKeyFile->setObjectName(u"providerKeyFile"_s);
+    m_useKeyFile->setAutoDefault(false);
+    m_useKeyFile->hide();
     column->addWidget(m_error);
+    column->addWidget(m_useKeyFile, 0, Qt::AlignLeft);
     column->addLayout(doing);
     column->addWidget(buttons);
     static_cast<QVBoxLayout *>(layout())->addLayout(column);
@@ -149,6 +155,15 @@ void ProviderDialog::connectParts()
     connect(m_verdict, &VerdictBox::againWanted, this, &ProviderDialog::ask);
     connect(m_stop, &QPushButton::clicked, m_connector, &ProviderConnector::cancel);
     connect(m_import, &QPushButton::clicked, this, &ProviderDialog::import);
+    connect(m_useKeyFile, &QPushButton::clicked, this, &ProviderDialog::keyFileWanted);
+    connect(&m_workspace->access, &SiteAccess::keysChanged, this, [this] {
+        m_login->setPlace(m_connector->keyStoreName(), entry());
+        if (!m_useKeyFile->isHidden()) {
+            m_error->hide();
+            m_useKeyFile->hide();
+            m_import->setFocus();
+        }
+    });
     connect(
         m_connector, &ProviderConnector::activityChanged, this, &ProviderDialog::followActivity);
     connect(m_connector, &ProviderConnector::looked, m_server, &ServerBox::showFinding);
@@ -315,8 +330,13 @@ void ProviderDialog::askWhetherAllowed(const Error &error)
 
 void ProviderDialog::showError(const Error &error)
 {
-    m_error->tell(u"error"_s, IconTint::Error, {error.message, error.detail});
+    const bool lacksKeychain = isKeychainUnusable(error);
+    m_error->tell(u"error"_s,
+        IconTint::Error,
+        lacksKeychain ? QStringList {unusableKeychainText()}
+                      : QStringList {error.message, error.detail});
     m_error->show();
+    m_useKeyFile->setVisible(lacksKeychain);
 }
 
 void ProviderDialog::import()

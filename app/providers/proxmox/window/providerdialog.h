@@ -72,6 +72,7 @@ private:
     QLabel *m_doing;
     QProgressBar *m_progress;
     QPushButton *m_stop;
+    QPushButton *m_useKeyFile;
     QPushButton *m_import;
 };
 

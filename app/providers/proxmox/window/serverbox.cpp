@@ -197,8 +197,8 @@ void ServerBox::tellStanding()
         m_notice->tell(u"warning"_s,
             IconTint::Warning,
             {tr("Is this your Proxmox server?"),
-                tr("The server's certificate is self-signed, as usual for Proxmox, so it cannot be "
-                   "verified. Nothing secret was sent yet."),
+                tr("No public CA has signed the server's certificate, as usual for Proxmox, "
+                   "so it cannot be verified. Nothing secret was sent yet."),
                 facts,
                 nameNote()});
     }

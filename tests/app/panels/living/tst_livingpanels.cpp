@@ -6,6 +6,7 @@
 #include "app/panels/living/livingtable.h"
 #include "app/panels/living/logspanel.h"
 #include "app/panels/living/logview.h"
+#include "app/panels/living/rootcauseview.h"
 #include "app/panels/living/usagechart.h"
 #include "app/panels/living/usagepanel.h"
 #include "tests/support/madeupnews.h"
@@ -19,6 +20,8 @@
 #include <QComboBox>
 #include <QLabel>
 #include <QLineEdit>
+#include <QMenu>
+#include <QPushButton>
 #include <QRandomGenerator>
 #include <QScrollBar>
 #include <QSignalSpy>
@@ -87,6 +90,39 @@ private Q_SLOTS:
         }
         panel.findChild<QLineEdit *>()->setText(u"FAILED"_s);
         QCOMPARE(columnOf(panel, 0), QStringList {u"blog/blog"_s});
+    }
+
+    void aFailedHostOffersOneMenuForItsMachines()
+    {
+        QAction reschedule;
+        reschedule.setObjectName(u"cluster.outOfService"_s);
+        QString subject;
+        connect(&reschedule, &QAction::triggered, this, [&] {
+            subject = m_workspace->monitor.subject().value().name;
+        });
+        RootCauseView view(&m_workspace->monitor);
+        view.setRemedies([&reschedule](const HealthItem &item) {
+            return item.kind == HealthKind::Machine ? QList {&reschedule} : QList<QAction *>();
+        });
+        view.show();
+        HealthNews news = m_first;
+        news.changes.changed.append({.kind = HealthKind::Host,
+            .name = u"home/pve"_s,
+            .items = {u"providers.home.hosts.pve"_s},
+            .consequence = u"Down: <i>all</i>. Nothing responds."_s});
+        for (HealthItem &item : news.changes.changed) {
+            item.state = item.kind <= HealthKind::Machine ? HealthState::Failed : item.state;
+        }
+        playNews(m_workspace.get(), news);
+
+        QMenu *menu = view.findChild<QPushButton *>(u"reschedule.host/home/pve"_s)->menu();
+        QCOMPARE(menu->actions().size(), 3);
+        const QAction *last = menu->actions().last();
+        menu->actions().last()->trigger();
+        QCOMPARE(last->text(), u"Reschedule the pods of %1…"_s.arg(subject));
+        QVERIFY(std::ranges::contains(view.findChildren<QLabel *>(),
+            u"<b>Down:</b> &lt;i&gt;all&lt;/i&gt;."_s,
+            &QLabel::text));
     }
 
     void theSubjectIsWhatWasChosenLast()

@@ -67,6 +67,7 @@ private Q_SLOTS:
     void aTokenWithoutRightsIsToldTheCommands();
     void aPersonIsAskedForTheCode();
     void aWrongTokenIsRefused();
+    void offersAPassphraseFileWithoutAKeychain();
     void keepsTheIsoStorageOfTheCastle();
     void nobodyThere();
     void canBeStopped();
@@ -386,6 +387,25 @@ void TestProviderDialog::aPersonIsAskedForTheCode()
     click(u"providerAgain"_s); // with the ticket: nobody is asked again
     QTRY_VERIFY_WITH_TIMEOUT(see(u"providerImport"_s)->isEnabled(), kLong);
     QVERIFY(!see(u"codeDialog"_s));
+}
+
+void TestProviderDialog::offersAPassphraseFileWithoutAKeychain()
+{
+    if (test::kIsWindows || test::kIsMac || qgetenv("DBUS_SESSION_BUS_ADDRESS") != "disabled:") {
+        QSKIP("this computer may have a keychain");
+    }
+    m_window->workspace()->access.setKeyStore(u"keychain"_s);
+    openDialog();
+    look();
+    trust();
+    signIn(m_lab.token.reveal().toByteArray());
+    click(u"providerImport"_s);
+    click(u"providerKeyFile"_s);
+    type(u"keyFilePath"_s, m_home->filePath(u"keys.age"_s));
+    click(u"formAccept"_s);
+    QVERIFY(see<QLabel>(u"providerSecretPlace"_s)->text().contains(u"keys.age"));
+    QVERIFY(!see(u"providerError"_s));
+    QVERIFY(see(u"providerImport"_s)->isEnabled()); // the address and the token are still there
 }
 
 void TestProviderDialog::keepsTheIsoStorageOfTheCastle()
