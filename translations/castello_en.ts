@@ -10695,10 +10695,6 @@ The key is added to ~/.ssh/known_hosts, and Flux will trust it too.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Access token for %1</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>S3 keys for %1</source>
         <translation type="unfinished"></translation>
     </message>
@@ -11169,11 +11165,6 @@ The key is added to ~/.ssh/known_hosts, and Flux will trust it too.</source>
     </message>
     <message>
         <source>Lists, deletes and uploads the Talos images on the Proxmox VE hosts</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>setup,token,secret,credentials,age key,deploy key,git,ssh</source>
-        <comment>search words</comment>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -19510,10 +19501,6 @@ The key is added to ~/.ssh/known_hosts, and Flux will trust it too.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>The gateway %1 does not respond, so the scan may have missed devices. Make sure that this computer can reach %2: a deploy connects to each machine.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>Without a backup, losing this computer means losing the cluster&apos;s secrets. The backup is not encrypted, so keep it on another device.</source>
         <translation type="unfinished"></translation>
     </message>
@@ -19550,11 +19537,28 @@ The key is added to ~/.ssh/known_hosts, and Flux will trust it too.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Set the versions, to upgrade Talos or Kubernetes</source>
+        <source>The Hugo site of %1 has a Git repository of its own; “hugo new site” starts one. Write the build files into your copy of it, and push to %2.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>The Hugo site of %1 has a Git repository of its own; “hugo new site” starts one. Write the build files into your copy of it, and push to %2.</source>
+        <source>Access token that can push to %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 is an example. In the settings of %2, enter an image in your own registry account.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The gateway %1 does not respond, so the scan proves nothing. A deploy works only if this computer can reach the machines in %2. If your network has other addresses, edit them.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Edit the versions, to upgrade Talos or Kubernetes</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>setup,set up,token,secret,credentials,age key,deploy key,git,ssh</source>
+        <comment>search words</comment>
         <translation type="unfinished"></translation>
     </message>
 </context>

@@ -10708,10 +10708,6 @@ La chiave viene aggiunta a ~/.ssh/known_hosts e sarà attendibile anche per Flux
         <translation>il piano %1 non può essere letto (%2); il comando plan lo scrive con --out</translation>
     </message>
     <message>
-        <source>Access token for %1</source>
-        <translation>Token di accesso per %1</translation>
-    </message>
-    <message>
         <source>S3 keys for %1</source>
         <translation>Chiavi S3 per %1</translation>
     </message>
@@ -11183,11 +11179,6 @@ La chiave viene aggiunta a ~/.ssh/known_hosts e sarà attendibile anche per Flux
     <message>
         <source>Lists, deletes and uploads the Talos images on the Proxmox VE hosts</source>
         <translation>Elenca, elimina e carica le immagini Talos sugli host Proxmox VE</translation>
-    </message>
-    <message>
-        <source>setup,token,secret,credentials,age key,deploy key,git,ssh</source>
-        <comment>search words</comment>
-        <translation>setup,configurazione,token,segreto,credenziali,chiave age,chiave di deploy,git,ssh</translation>
     </message>
     <message>
         <source>token,password,credentials,keys</source>
@@ -19524,10 +19515,6 @@ La chiave viene aggiunta a ~/.ssh/known_hosts e sarà attendibile anche per Flux
         <translation>%1 è un esempio. Inserisci l&apos;URL del tuo repository.</translation>
     </message>
     <message>
-        <source>The gateway %1 does not respond, so the scan may have missed devices. Make sure that this computer can reach %2: a deploy connects to each machine.</source>
-        <translation>Il gateway %1 non risponde, quindi la scansione potrebbe non aver trovato alcuni dispositivi. Verifica che questo computer raggiunga %2: il deploy si connette a ogni macchina.</translation>
-    </message>
-    <message>
         <source>Without a backup, losing this computer means losing the cluster&apos;s secrets. The backup is not encrypted, so keep it on another device.</source>
         <translation>Senza un backup, se perdi questo computer perdi i segreti del cluster. Il backup non è cifrato, quindi conservalo su un altro dispositivo.</translation>
     </message>
@@ -19564,12 +19551,29 @@ La chiave viene aggiunta a ~/.ssh/known_hosts e sarà attendibile anche per Flux
         <translation>%1: prova la connessione per inviare il token a questo server.</translation>
     </message>
     <message>
-        <source>Set the versions, to upgrade Talos or Kubernetes</source>
-        <translation>Imposta le versioni, per aggiornare Talos o Kubernetes</translation>
-    </message>
-    <message>
         <source>The Hugo site of %1 has a Git repository of its own; “hugo new site” starts one. Write the build files into your copy of it, and push to %2.</source>
         <translation>Il sito Hugo di %1 ha un proprio repository Git; “hugo new site” ne crea uno. Scrivi i file di build nella tua copia ed esegui il push su %2.</translation>
+    </message>
+    <message>
+        <source>Access token that can push to %1</source>
+        <translation>Token di accesso con permesso di push su %1</translation>
+    </message>
+    <message>
+        <source>%1 is an example. In the settings of %2, enter an image in your own registry account.</source>
+        <translation>%1 è un esempio. Nelle impostazioni di %2, inserisci un&apos;immagine del tuo account del registry.</translation>
+    </message>
+    <message>
+        <source>The gateway %1 does not respond, so the scan proves nothing. A deploy works only if this computer can reach the machines in %2. If your network has other addresses, edit them.</source>
+        <translation>Il gateway %1 non risponde, quindi la scansione non prova nulla. Il deploy funziona solo se questo computer raggiunge le macchine in %2. Se la tua rete ha altri indirizzi, modificali.</translation>
+    </message>
+    <message>
+        <source>Edit the versions, to upgrade Talos or Kubernetes</source>
+        <translation>Modifica le versioni, per aggiornare Talos o Kubernetes</translation>
+    </message>
+    <message>
+        <source>setup,set up,token,secret,credentials,age key,deploy key,git,ssh</source>
+        <comment>search words</comment>
+        <translation>setup,configurazione,token,segreto,credenziali,chiave age,chiave di deploy,git,ssh</translation>
     </message>
 </context>
 <context>

@@ -13,6 +13,8 @@ class ConnectDialog : public QDialog
 public:
     using QDialog::QDialog;
 
+    bool makesIdentity = true; ///< an age identity, if the person has none yet
+
 Q_SIGNALS:
     /// Path of what was imported (model/edit/itempath.h).
     void imported(const QString &path);

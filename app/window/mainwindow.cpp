@@ -330,6 +330,7 @@ void MainWindow::showProviders(const QString &key, const ProviderUi &ui)
         Q_EMIT m_workbench->fixWanted(SetupFix::UsePassphraseFile, {});
     });
     if (m_workbench->mode() == Workbench::Mode::Setup) { // which has its own line for the age key
+        dialog->makesIdentity = false;
         connect(dialog, &ConnectDialog::imported, &m_workspace.access, &SiteAccess::keysChanged);
         dialog->open();
         return;

@@ -37,7 +37,8 @@ QList<NeededSecret> neededSecrets(const Castle &castle)
     for (const auto &repository :
         {castle.gitops.workloads, std::optional<GitRepository>(castle.gitops.infrastructure)}) {
         if (repository && repository->remote.startsWith(u"https://")) {
-            add({repository->credentials, Text::tr("Access token for %1").arg(repository->remote)});
+            add({repository->credentials,
+                Text::tr("Access token that can push to %1").arg(repository->remote)});
         }
     }
     const Components &components = castle.components;

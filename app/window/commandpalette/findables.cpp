@@ -47,7 +47,7 @@ QList<QAction *> findablesOf(
                 });
         }
     }
-    add(Text::tr("Set the versions, to upgrade Talos or Kubernetes"), [=] {
+    add(Text::tr("Edit the versions, to upgrade Talos or Kubernetes"), [=] {
         workspace->selection.select({});
         workbench->goTo(u"inspector"_s);
         if (auto *field = workbench->findChild<QWidget *>(u"field.talos"_s)) {

@@ -99,8 +99,8 @@ QStringList searchWordsOf(const QString &id)
 {
     QString words;
     if (id == u"castle.setup") {
-        words
-            = Text::tr("setup,token,secret,credentials,age key,deploy key,git,ssh", "search words");
+        words = Text::tr(
+            "setup,set up,token,secret,credentials,age key,deploy key,git,ssh", "search words");
     } else if (id.startsWith(u"castle.connect") || id == u"secret.set") {
         words = Text::tr("token,password,credentials,keys", "search words");
     } else if (id == u"castle.versions") {

@@ -28,7 +28,12 @@ SetupCheck publishingSteps(const Castle &castle)
                 .arg(name, app.follow),
             {SetupFix::WriteSiteFiles},
             name};
-        if (app.credentials.isEmpty()) {
+        if (app.image.contains(u"/you/")) { // as in the examples
+            add(Text::tr("Container image"),
+                Text::tr("%1 is an example. In the settings of %2, enter an image in your own "
+                         "registry account.")
+                    .arg(imageName(app.image), name));
+        } else if (app.credentials.isEmpty()) {
             add(Text::tr("Container image"),
                 Text::tr("After the first push, make %1 public, or give the application a registry "
                          "login.")

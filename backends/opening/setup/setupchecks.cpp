@@ -14,6 +14,7 @@
 #include "backends/secrets/keystores/operatoridentity.h"
 #include "model/base/text.h"
 #include "model/castle/neededsecrets.h"
+#include "model/edit/itempath.h"
 #include "model/generate/flux/generateflux.h"
 #include "model/generate/flux/imageupdates.h"
 #include "model/providers/providerkind.h"
@@ -125,7 +126,8 @@ Async<SetupCheck> scanAddresses(ClusterPointer cluster, std::stop_token stop)
     for (const Diagnostic &finding : std::as_const(findings)) {
         check.rows << rowOfFinding({}, finding, SetupFix::EditItem, finding.subject);
     }
-    for (const Network &network : std::as_const(cluster->castle.networks)) {
+    for (const QString &key : cluster->castle.networks.keys()) {
+        const Network network = cluster->castle.networks.value(key);
         const auto isInside = [&network](const Machine &machine) {
             return !machine.interfaces.isEmpty() && network.cidr.contains(machine.address());
         };
@@ -135,12 +137,13 @@ Async<SetupCheck> scanAddresses(ClusterPointer cluster, std::stop_token stop)
         CASTELLO_CO_TRY(isReachable, isNetworkReachable(cluster, network, stop));
         if (!isReachable) {
             check.rows << SetupRow {{},
-                SetupState::Warning,
-                Text::tr("The gateway %1 does not respond, so the scan may have missed devices. "
-                         "Make sure that this computer can reach %2: a deploy connects to each "
-                         "machine.")
+                SetupState::Unchecked,
+                Text::tr("The gateway %1 does not respond, so the scan proves nothing. A deploy "
+                         "works only if this computer can reach the machines in %2. If your "
+                         "network has other addresses, edit them.")
                     .arg(network.gateway->toString(), network.cidr.toString()),
-                {SetupFix::CheckAgain}};
+                {SetupFix::EditItem, SetupFix::CheckAgain},
+                networkPath(key)};
         }
     }
     if (check.rows.isEmpty()) {

@@ -207,11 +207,11 @@ private Q_SLOTS:
         m_user->fill(u"providerSecret"_s, QString::fromUtf8(m_lab.token.reveal()));
         m_user->press(u"providerConnect"_s);
         m_user->press(u"providerImport"_s);
-        expect(u"addresses"_s, u"Ready, with a warning"_s); // the gateway is silent
+        m_user->waitUntil(u"the scan"_s, [this] { return m_user->see(u"setup.addresses.edit"_s); });
+        expect(u"addresses"_s, u"Not checked"_s); // the gateway is silent
         m_routes->hasRouter = true;
         fix(u"addresses.again"_s);
-        m_user->waitUntil(u"the scan"_s,
-            [this] { return m_user->textOf(u"setupState.addresses"_s) == u"Ready"; });
+        expect(u"addresses"_s, u"Ready"_s);
     }
 
     void setsUpGit()

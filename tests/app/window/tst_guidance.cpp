@@ -234,7 +234,8 @@ private Q_SLOTS:
         QCOMPARE(firstHit(u"power"_s), u"Go to Failure drills"_s);
         QCOMPARE(firstHit(u"power failure"_s), u"Go to Failure drills"_s);
         QCOMPARE(
-            firstHit(u"upgrade talos"_s), u"Set the versions, to upgrade Talos or Kubernetes"_s);
+            firstHit(u"upgrade talos"_s), u"Edit the versions, to upgrade Talos or Kubernetes"_s);
+        QCOMPARE(firstHit(u"set up"_s), u"Set-up checklist"_s);
         QCOMPARE(firstHit(u"changed"_s), u"Code"_s);
         QCOMPARE(firstHit(u"add worker"_s), u"Add a machine to worker"_s);
         QVERIFY(firstHit(u"de"_s).startsWith(u"De"));

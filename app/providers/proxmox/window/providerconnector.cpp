@@ -86,7 +86,8 @@ void ProviderConnector::ask(const QUrl &url,
         [this](const Result<ProviderSurvey> &survey) { Q_EMIT asked(*survey); });
 }
 
-void ProviderConnector::keep(const QString &entry, const QUrl &url, const Secret &credentials)
+void ProviderConnector::keep(
+    const QString &entry, const QUrl &url, const Secret &credentials, bool makesIdentity)
 {
     const auto keys = m_run->access().keyStore();
     if (!keys) {
@@ -95,8 +96,9 @@ void ProviderConnector::keep(const QString &entry, const QUrl &url, const Secret
     }
     begin<KeptAccess>(
         Activity::Keeping,
-        [keys = *keys, entry, url, credentials](
-            const std::stop_token &) { return keepJob(keys, entry, url, credentials); },
+        [keys = *keys, entry, url, credentials, makesIdentity](const std::stop_token &) {
+            return keepJob(keys, entry, url, credentials, makesIdentity);
+        },
         [this](const Result<KeptAccess> &access) { Q_EMIT kept(*access); });
 }
 

@@ -41,7 +41,7 @@ public:
         const Secret &credentials,
         Kept kept = Kept::ForItsServers);
     /// As keepJob.
-    void keep(const QString &entry, const QUrl &url, const Secret &credentials);
+    void keep(const QString &entry, const QUrl &url, const Secret &credentials, bool makesIdentity);
     void cancel();
 
 Q_SIGNALS:

@@ -347,7 +347,8 @@ void ProviderDialog::import()
         return;
     }
     // The name may have changed since; what the key store has is still where it was.
-    m_connector->keep(m_checked.isEmpty() ? m_triedEntry : entry(), m_server->url(), m_checked);
+    m_connector->keep(
+        m_checked.isEmpty() ? m_triedEntry : entry(), m_server->url(), m_checked, makesIdentity);
 }
 
 void ProviderDialog::finish(const KeptAccess &access)

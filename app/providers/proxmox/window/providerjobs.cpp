@@ -86,7 +86,7 @@ Async<ProviderSurvey> surveyJob(ProviderLogin login, std::stop_token stop)
 }
 
 Async<KeptAccess> keepJob(
-    std::shared_ptr<KeyStore> keys, QString entry, QUrl url, Secret credentials)
+    std::shared_ptr<KeyStore> keys, QString entry, QUrl url, Secret credentials, bool makesIdentity)
 {
     KeptAccess access {entry};
     if (!credentials.isEmpty()) {
@@ -96,6 +96,9 @@ Async<KeptAccess> keepJob(
     CASTELLO_CO_TRY(identities, readOperatorIdentities(keys));
     if (!identities.isEmpty()) {
         access.recipient = identities.first().recipient().toString();
+        co_return access;
+    }
+    if (!makesIdentity) {
         co_return access;
     }
     const auto made = co_await makeOperatorIdentity(keys);

@@ -60,8 +60,12 @@ struct KeptAccess
 };
 
 /// Keeps credentials that a server has taken (empty = those that are there, which were just used),
-/// and makes the operator's age identity when there is none yet. Errors: as keepLogin.
-[[nodiscard]] Async<KeptAccess> keepJob(
-    std::shared_ptr<KeyStore> keys, QString entry, QUrl url, Secret credentials);
+/// and with `makesIdentity` makes the operator's age identity when there is none yet. Errors: as
+/// keepLogin.
+[[nodiscard]] Async<KeptAccess> keepJob(std::shared_ptr<KeyStore> keys,
+    QString entry,
+    QUrl url,
+    Secret credentials,
+    bool makesIdentity);
 
 } // namespace castello

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Connecting to a Proxmox as a person does it, against a lab of the test's own: certificate, token
 // or password with second factor, rights, and the import into the castle.
+#include "app/providers/connectdialog.h"
 #include "app/providers/proxmox/window/offerbox.h"
 #include "app/providers/proxmox/window/serverbox.h"
 #include "app/widgets/noticebar.h"
@@ -68,6 +69,7 @@ private Q_SLOTS:
     void aPersonIsAskedForTheCode();
     void aWrongTokenIsRefused();
     void offersAPassphraseFileWithoutAKeychain();
+    void canLeaveTheAgeKeyToTheChecklist();
     void keepsTheIsoStorageOfTheCastle();
     void nobodyThere();
     void canBeStopped();
@@ -396,7 +398,6 @@ void TestProviderDialog::offersAPassphraseFileWithoutAKeychain()
     }
     m_window->workspace()->access.setKeyStore(u"keychain"_s);
     openDialog();
-    look();
     trust();
     signIn(m_lab.token.reveal().toByteArray());
     click(u"providerImport"_s);
@@ -406,6 +407,20 @@ void TestProviderDialog::offersAPassphraseFileWithoutAKeychain()
     QVERIFY(see<QLabel>(u"providerSecretPlace"_s)->text().contains(u"keys.age"));
     QVERIFY(!see(u"providerError"_s));
     QVERIFY(see(u"providerImport"_s)->isEnabled()); // the address and the token are still there
+}
+
+void TestProviderDialog::canLeaveTheAgeKeyToTheChecklist()
+{
+    openDialog();
+    see<ConnectDialog>(u"providerDialog"_s)->makesIdentity = false;
+    trust();
+    signIn(m_lab.token.reveal().toByteArray());
+    click(u"providerImport"_s);
+    type(u"passphrase"_s, QString::fromLatin1(kPassphrase));
+    see<QDialog>(u"passphraseDialog"_s)->accept();
+    QTRY_VERIFY_WITH_TIMEOUT(!see(u"providerDialog"_s), kLong);
+    QCOMPARE(proxmoxOf(session().castle().providers.value(u"home"_s)).url, m_lab.url);
+    QCOMPARE(session().castle().secrets.operators, QStringList());
 }
 
 void TestProviderDialog::keepsTheIsoStorageOfTheCastle()
