@@ -38,6 +38,9 @@ class OwnSources(SampleCase):
         self.assertNotIn("Image Factory", self.plan())
 
         without_template = self.own.read_text()
+        self.set("providers.home.template", "absent")
+        refused = self.castello("provider", "check", self.own, code=1).err
+        self.assertRegex(refused, r"own\.castle\.yaml: error: \S+ has no template absent")
         self.set("providers.home.template", "talos")
         self.bench.run("plan", self.own, *on_lab())  # the lab gets the template that a castle names
         self.assertNotIn("has no template", self.bench.run("provider", "check", self.own, "--keys", "environment", **self.keys).err)

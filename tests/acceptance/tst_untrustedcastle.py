@@ -92,7 +92,7 @@ class UntrustedCastle(unittest.TestCase):
             command.stdin.write(b"root@pam!a=b\n")
             command.stdin.close()
         self.assertEqual([command.wait() for command in commands], [0, 0])
-        for words in (("identity", "show"), ("secret", "remove", "proxmox")):
+        for words in (("identity", "show"), ("secret", "allow", "proxmox", "https://192.0.2.1:8006")):
             outcome = self.bench.run(*words, *keys, CASTELLO_PASSPHRASE="shared")
             self.assertEqual(outcome.code, 0, outcome)
 
@@ -109,10 +109,12 @@ class UntrustedCastle(unittest.TestCase):
         self.assertEqual(self.bench.run(*on_lab("deploy", self.mine, "--yes")).code, 0)
         for command in ("health", "events", "top"):
             with self.subTest(command), self.bench.start(*on_lab(command, self.mine, "--follow")) as follower:
-                self.addCleanup(follower.kill)
                 follower.stdout.readline()
                 follower.stdout.close()
-                self.assertEqual(follower.wait(timeout=120), 1)
+                try:
+                    self.assertEqual(follower.wait(timeout=120), 1)
+                finally:
+                    follower.kill()  # or leaving the block waits for ever
 
     def test_names_steer_no_terminal_and_add_no_command(self):
         text = self.mine.read_text()

@@ -175,6 +175,7 @@ private Q_SLOTS:
         m_user->fill(u"recoverName"_s, u"tazlab"_s);
         m_user->press(u"formAccept"_s);
         m_user->waitForText(u"maintenanceMessage"_s, u"etcd is recovered"_s);
+        m_user->waitForText(u"maintenanceMessage"_s, u"one at a time: worker-1"_s);
     }
 
     void movesToTheCloud()

@@ -8,10 +8,13 @@
 #include "backends/engine/observation/observer.h"
 #include "backends/engine/operations/operations.h"
 #include "backends/engine/operations/recovery.h"
+#include "backends/engine/preflight/addresscheck.h"
 #include "backends/engine/upkeep/upkeep.h"
+#include "model/plan/plandraft.h"
 #include "tests/backends/engine/health/livingstage.h"
 #include "tests/backends/engine/moment.h"
 #include "tests/support/await.h"
+#include "tests/support/loopback.h"
 #include "tests/support/says.h"
 
 #include <QRegularExpression>
@@ -103,6 +106,17 @@ private Q_SLOTS:
         QCOMPARE(countApiServers(stage), 2);
     }
 
+    void aBadPatchStopsAtTheFirstRecreatedControlPlane()
+    {
+        LivingStage stage(plainCastle(3));
+        stage.castle.cluster.patches = {crashingApiServerPatch()};
+        stage.castle.groups.first().addresses
+            = {{u"lan"_s, parsed<AddressRange>(u"192.168.1.201-192.168.1.204"_s)}};
+        CASTELLO_SAYS(deployFailure(stage), u"unknown flag: --insecure-port");
+        stage.universe.scheduler.advance(5min);
+        QCOMPARE(countApiServers(stage), 2);
+    }
+
     void removingThePatchRepairsAClusterWithoutApiServer()
     {
         BrokenStage stage;
@@ -125,6 +139,25 @@ private Q_SLOTS:
         stage.castle.cluster.patches.clear();
         QCOMPARE(deployFailure(stage), QString());
         QCOMPARE(stage.universe.guests.bootstrapCount(), 1);
+    }
+
+    void aResumedDeployAcceptsAResponseAtItsOwnVip()
+    {
+        CastleStage stage(plainCastle(1));
+        QTcpServer listener;
+        QVERIFY(listener.listen(QHostAddress::LocalHost));
+        Plan plan;
+        plan.steps = {makeStep(StepKind::Bootstrap, u"controlplane-1"_s)};
+        const auto isVipRefused = [&] {
+            const auto site = stage.open();
+            site->addresses = std::make_shared<ToLoopback>(listener.serverPort());
+            const ClusterPointer cluster = finish(stage, observe(site, {}, {})).value();
+            const QList<Diagnostic> findings = await(checkAddresses(cluster, plan, {})).value();
+            return std::ranges::contains(findings, u"cluster.endpoint.vip"_s, &Diagnostic::subject);
+        };
+        QVERIFY(isVipRefused());
+        QCOMPARE(deployFailure(stage), QString());
+        QVERIFY(!isVipRefused());
     }
 
     void aRestartEndsWithARunningApiServer()

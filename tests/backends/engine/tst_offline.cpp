@@ -124,6 +124,21 @@ private Q_SLOTS:
         QCOMPARE(stage.refused, QStringList());
     }
 
+    void anImageThatWasJustUploadedNeedsNoFactory()
+    {
+        ClosedHouse stage;
+        QCOMPARE(deployFailure(stage), QString());
+        QVERIFY(stage.run(Plan::Purpose::Destroy).value().value().isComplete());
+        stage.castle.sources.imageFactory.clear();
+        lab::World &world = stage.universe.world;
+        for (lab::Volume &image : world.findStorage(u"pve"_s, u"local"_s)->volumes) {
+            image.created = world.nowSeconds();
+        }
+        QVERIFY(std::ranges::contains(planOf(stage).steps, StepKind::EnsureImage, &Step::kind));
+        QCOMPARE(deployFailure(stage), QString());
+        QCOMPARE(stage.refused, QStringList());
+    }
+
     void eachPieceIsNeeded()
     {
         const auto without = [](void (*takeAway)(Castle &)) {

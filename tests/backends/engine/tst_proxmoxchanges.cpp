@@ -76,6 +76,19 @@ private Q_SLOTS:
             QStringList());
     }
 
+    void thePlanNamesSettingsThatExistingVmsKeep()
+    {
+        LivingStage stage(twoMachines());
+        QVERIFY(!notesOf(planOf(stage)).contains(u"keep the old value"));
+        stage.castle.networks[u"lan"_s].vlan = 30;
+        CASTELLO_SAYS(notesOf(planOf(stage)), u"the castle specifies vmbr0 with VLAN 30");
+        stage.castle.networks[u"lan"_s].vlan.reset();
+        proxmoxOf(stage.castle.providers.first()).bridges[u"lan"_s] = u"vmbr1"_s;
+        CASTELLO_SAYS(notesOf(planOf(stage)), u"the bridge vmbr0, but the castle specifies vmbr1");
+        proxmoxOf(stage.castle.providers.first()).diskStorage = u"tank"_s;
+        CASTELLO_SAYS(notesOf(planOf(stage)), u"local-lvm, but the castle specifies tank");
+    }
+
     void aProtectedVmStopsADestroyBeforeAnythingIsStopped()
     {
         LivingStage stage(twoMachines());
@@ -194,10 +207,9 @@ private Q_SLOTS:
 
     void aRefusalJoinsFindingAndRemedyWithoutAFullStop()
     {
-        LivingStage stage(twoMachines());
-        stage.castle.groups[1].memory = Mebibytes::fromGibibytes(1024);
-        const QString refusal = refusalOf(stage, Plan::Purpose::Deploy);
-        QVERIFY2(refusal.contains(u": ") && !refusal.contains(u".:"), qPrintable(refusal));
+        CastleStage stage(twoMachines());
+        stage.reaches = [](const QUrl &) { return false; };
+        CASTELLO_SAYS(refusalOf(stage, Plan::Purpose::Deploy), u"try again later: make sure");
     }
 
     void eventsLeaveOutTasksOfAnEarlierVm()

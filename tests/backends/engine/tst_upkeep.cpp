@@ -114,6 +114,18 @@ private Q_SLOTS:
         QCOMPARE(stage.item(u"schedule/snapshots"_s).state, HealthState::Healthy);
     }
 
+    void noBundleIsCreatedOutsideTheCastlesFolder()
+    {
+        UpkeepStage stage;
+        const auto site = std::make_shared<Site>(*stage.site);
+        site->secrets = std::make_shared<OpenedSecrets>();
+        site->castle.secrets.bundle = stage.home.filePath(u"new/secrets.sops.yaml"_s);
+        const auto created = stage.wait(ensureAccess(site, {}));
+        QVERIFY(!created);
+        CASTELLO_SAYS(created.error().message, u"points outside");
+        QVERIFY(!QFile::exists(stage.home.filePath(u"new"_s)));
+    }
+
     void aSnapshotThatFailsHoldsUpNoRenewal()
     {
         UpkeepStage stage(plainCastle(Lifetime {1h}));

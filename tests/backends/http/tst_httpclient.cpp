@@ -485,6 +485,13 @@ void TestHttpClient::probeExplains()
     const auto nobody = await(probeTls({u"127.0.0.1"_s, 1}, u"cp-1"_s, {}, {}, kPatience, {}));
     QVERIFY(nobody.has_value());
     QCOMPARE(nobody->trouble.value().code, ErrorCode::Unreachable);
+
+    QTcpServer mute; // accepts the connection, but never starts TLS
+    QVERIFY(mute.listen(QHostAddress::LocalHost));
+    const QString host = u"127.0.0.1"_s;
+    const auto late = await(probeTls({host, mute.serverPort()}, host, {}, {}, 100ms, {}));
+    QVERIFY(late.has_value());
+    QCOMPARE(late->trouble.value().detail, QString());
 }
 
 QTEST_GUILESS_MAIN(TestHttpClient)

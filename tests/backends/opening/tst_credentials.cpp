@@ -40,6 +40,7 @@ private Q_SLOTS:
     void entriesReadBack();
     void goesOnlyWhereItMay();
     void anAgeIdentityGoesNowhere();
+    void backupKeysAndWebhooksAreNotSentAsLogins();
     void firstUseIsTold();
     void allowsMoreServers();
     void keepsUnderAFreeName();
@@ -91,6 +92,16 @@ void TestKeptLogins::anAgeIdentityGoesNowhere()
         QCOMPARE(codeOf(await(findLogin(m_keys, name, kTheirs))), ErrorCode::InvalidInput);
         QCOMPARE(codeOf(await(allowServer(m_keys, name, kTheirs))), ErrorCode::InvalidInput);
         QCOMPARE(m_keys->entries[name], identity);
+    }
+}
+
+void TestKeptLogins::backupKeysAndWebhooksAreNotSentAsLogins()
+{
+    for (const QString &name : {u"backups"_s, u"backups-nas"_s, u"alerts"_s, u"ALERTS"_s}) {
+        m_keys->entries[name] = kToken;
+        const auto found = await(findLogin(m_keys, name, kTheirs));
+        QVERIFY2(!found, qPrintable(name));
+        QCOMPARE(found.error().code, ErrorCode::InvalidInput);
     }
 }
 

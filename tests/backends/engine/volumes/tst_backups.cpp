@@ -60,6 +60,12 @@ void patchVolume(DataStage &stage, const QByteArray &yaml)
     stage.cluster().objects.patch(volumeKey(stage), toJson(readYaml(yaml).value()).toObject());
 }
 
+QString consequencesOfRestore(DataStage &stage, const QString &backup = {})
+{
+    const Operation restore {Operation::Kind::Restore, kClaim, 0, backup};
+    return stage.wait(planOperation(stage.open(), restore, {})).value().consequences.join(u'\n');
+}
+
 HealthItem backupItem(DataStage &stage)
 {
     stage.report = stage.lookOnce().report;
@@ -212,12 +218,23 @@ private Q_SLOTS:
         DataStage stage(1);
         const QString newTarget = u"nfs://new-nas.lan:/castle"_s;
         stage.castle.components.backups->target = newTarget;
+        CASTELLO_SAYS(notesOf(stage.plan(Plan::Purpose::Destroy).value().value().plan),
+            u"the final backup is refused");
         CASTELLO_SAYS(stage.destroy(), u"Longhorn sends backups to nfs://nas.lan:/castle");
         QCOMPARE(stage.universe.world.vms.size(), 2);
         QCOMPARE(deployFailure(stage), QString());
         QCOMPARE(stage.destroy(), QString());
         QCOMPARE(stage.list().target, newTarget);
         QCOMPARE(stage.universe.guests.backups[newTarget].size(), 1);
+    }
+
+    void aRedeployWarnsOfBackupsInAnotherTarget()
+    {
+        DataStage stage(1);
+        QCOMPARE(stage.destroy(), QString());
+        stage.castle.components.backups->target = u"nfs://new-nas.lan:/castle"_s;
+        CASTELLO_SAYS(
+            notesOf(planOf(stage)), u"were written to the backup target nfs://nas.lan:/castle");
     }
 
     void aBackupOfAnotherCastleIsRestoredOnlyByName()
@@ -237,6 +254,7 @@ private Q_SLOTS:
             stage.wait(proposeTakeBack(stage.open(), kClaim, {}, {})).value().backup.name, own);
         QVERIFY(
             stage.wait(proposeTakeBack(stage.open(), kClaim, foreign.name, {})).value().isForeign);
+        CASTELLO_SAYS(consequencesOfRestore(stage, foreign.name), u"may come from another cluster");
     }
 
     void aLinkDoesNotLeadTheVolumeListOutOfItsFolder()
@@ -268,6 +286,14 @@ private Q_SLOTS:
         QVERIFY((*objects.find(persistent))[u"spec"][u"nodeAffinity"].isUndefined());
     }
 
+    void aRestoreWarnsThatAVolumeIsNoLongerStrictLocal()
+    {
+        DataStage stage(1);
+        QVERIFY(backUp(stage));
+        patchVolume(stage, "spec: {dataLocality: strict-local}");
+        CASTELLO_SAYS(consequencesOfRestore(stage), u"best-effort instead of strict-local");
+    }
+
     void aBackupGoesToTheTargetOfItsVolume()
     {
         DataStage stage(1);
@@ -279,6 +305,30 @@ private Q_SLOTS:
         patchVolume(stage, "spec: {backupTargetName: offsite}");
         QCOMPARE(stage.destroy(), QString());
         QCOMPARE(stage.list().volumes.value(0).targetName(), u"offsite"_s);
+    }
+
+    void aRedeployRestoresTheNewestBackupInTheTargetOfItsVolume()
+    {
+        DataStage stage(1);
+        QCOMPARE(stage.destroy(), QString());
+        VolumeList list = stage.list();
+        list.volumes.first().volumeSpec[u"backupTargetName"] = u"offsite"_s;
+        QVERIFY(saveVolumeList(*stage.open(), list));
+        lab::StoredBackup newer = stage.stored().last();
+        newer.name = u"backup-newer"_s;
+        newer.time += 1min;
+        newer.content += " and more";
+        stage.stored().append(newer);
+        // The lab reads only the default target, so the test relabels the volume's folder.
+        stage.everySecond = [&stage, folder = lab::backupVolumeKey(newer.volume)] {
+            if (stage.living() && stage.living()->objects.find(folder)) {
+                stage.living()->objects.patch(
+                    folder, {{u"spec"_s, QJsonObject {{u"backupTargetName"_s, u"offsite"_s}}}});
+            }
+        };
+        QCOMPARE(deployFailure(stage), QString());
+        stage.pass(1min);
+        QCOMPARE(stage.first[kClaim], newer.content);
     }
 
     void newKeysOfTheBucketReachTheCluster()

@@ -5,6 +5,7 @@
 
 #include "backends/engine/volumes/feature.h"
 #include "backends/engine/workflow/verify.h"
+#include "model/yaml/yamljson.h"
 #include "tests/backends/engine/moment.h"
 #include "tests/backends/engine/volumes/datacopies.h"
 #include "tests/backends/engine/volumes/datastage.h"
@@ -251,6 +252,46 @@ private Q_SLOTS:
                           .value()
                           .message,
             u"shop/data-1");
+    }
+
+    void aDeployNamesTheVolumesThatBlockItsDrain()
+    {
+        ReplicaStage stage(2, 1);
+        QCOMPARE(stage.holders(), QStringList {u"worker-1"_s});
+        // The lab has no instance managers. A Deployment with a budget stands in for them.
+        for (const char *yaml :
+            {"{apiVersion: apps/v1, kind: Deployment, "
+             "metadata: {namespace: longhorn-system, name: instance-manager}, spec: {replicas: 4, "
+             "template: {spec: {containers: [{name: c, image: instance-manager}]}}}}",
+                "{apiVersion: policy/v1, kind: PodDisruptionBudget, "
+                "metadata: {namespace: longhorn-system, name: instance-manager}, "
+                "spec: {maxUnavailable: 0, "
+                "selector: {matchLabels: {k8s-app: instance-manager}}}}"}) {
+            const QJsonObject object = toJson(readYaml(yaml).value()).toObject();
+            QVERIFY(stage.cluster().objects.apply(
+                object, u"test"_s, true, stage.universe.scheduler.now()));
+        }
+        stage.pass(1min);
+        stage.castle.groups[1].memory = Mebibytes::fromGibibytes(10);
+        const QString told = deployFailure(stage);
+        CASTELLO_SAYS(told, u"Longhorn does not release worker-1");
+        CASTELLO_SAYS(told, kClaim);
+    }
+
+    void aRestartRebuildsADetachedVolumeWhileOfflineRebuildingIsOff()
+    {
+        ReplicaStage stage(3, 3);
+        stage.detach();
+        stage.cluster().objects.patch(
+            lab::longhornKey(u"Setting"_s, u"offline-replica-rebuilding"_s),
+            {{u"value"_s, u"false"_s}});
+        stage.universe.world.removeVm(421);
+        stage.pass(2min);
+        QCOMPARE(deployFailure(stage), QString());
+        QCOMPARE(stage.holders().size(), 2);
+        stage.castle.groups[1].memory = Mebibytes::fromGibibytes(10);
+        QCOMPARE(deployFailure(stage), QString());
+        QCOMPARE(stage.holders(), kThreeWorkers);
     }
 
     void aDetachedVolumeIsRebuiltWhenAWorkerIsRemoved()

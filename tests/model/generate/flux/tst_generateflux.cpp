@@ -1,5 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Castello developers
 // SPDX-License-Identifier: Apache-2.0
+#include "model/castle/machine.h"
 #include "model/generate/flux/backupcomponents.h"
 #include "model/generate/flux/generateflux.h"
 #include "model/generate/flux/imageupdates.h"
@@ -372,6 +373,8 @@ void TestGenerateFlux::givesLonghornItsBackupTarget()
     QVERIFY(!text(u"HelmRelease", u"longhorn", store + u"CredentialSecret"_s).isEmpty());
     QCOMPARE(text(u"RecurringJob", kBackupJob.toString(), u"spec.cron"_s), u"5 4 * * 0"_s);
     QCOMPARE(text(u"RecurringJob", kBackupJob.toString(), u"spec.retain"_s), u"3"_s);
+    QCOMPARE(text(u"RecurringJob", kBackupJob.toString(), u"spec.labels.castello-castle"_s),
+        castleIdOrRehearsalId(castle).toString(QUuid::WithoutBraces));
     QCOMPARE(text(u"VolumeSnapshotClass", u"longhorn", u"driver"_s), u"driver.longhorn.io"_s);
 
     castle.components.backups
