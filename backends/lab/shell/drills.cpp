@@ -3,6 +3,7 @@
 #include "backends/lab/shell/drills.h"
 
 #include "backends/lab/core/operations/outage.h"
+#include "backends/lab/core/operations/vmpower.h"
 #include "backends/lab/guests/flux/longhorn.h"
 #include "backends/lab/guests/machinecalls.h"
 #include "backends/lab/shell/universe.h"
@@ -70,8 +71,13 @@ QJsonArray gaugesOf(
 
 } // namespace
 
-QString beginDrill(Universe &universe, const QJsonObject &request)
+Drills::Drills(Universe *universe)
+    : m_universe(universe)
+{ }
+
+QString Drills::begin(const QJsonObject &request)
 {
+    Universe &universe = *m_universe;
     const QString kind = request[u"kind"].toString();
     const QString target = request[u"target"].toString();
     const std::chrono::seconds duration(std::max(request[u"seconds"].toInt(), 1));
@@ -94,21 +100,43 @@ QString beginDrill(Universe &universe, const QJsonObject &request)
         if (kind == u"dhcp" || (kind == u"power-cut" && machine->hardware().host == target)) {
             hosts.insert(machine->hardware().host);
         } else if (kind == u"crash" && machine->hostname() == target) {
-            crashVm(universe.world, machine->vmid(), duration);
+            const int vmid = machine->vmid();
+            guestWentDown(universe.world, vmid);
+            repairAfter(duration, target, [&universe, vmid] { restoreVm(universe.world, vmid); });
             return {};
         } else if (kind == u"full-disk" && machine->hostname() == target) {
             universe.guests.mishaps.add(Mishap::FullDisk, target);
-            universe.scheduler.after(duration,
-                [&universe, target] { universe.guests.mishaps.end(Mishap::FullDisk, target); });
+            repairAfter(duration, target, [&universe, target] {
+                universe.guests.mishaps.end(Mishap::FullDisk, target);
+            });
             return {};
         }
     }
     for (const QString &host : std::as_const(hosts)) {
-        loseHost(universe.world, host, duration);
+        loseHost(universe.world, host, {});
+        repairAfter(duration, host, [&universe, host] { restoreHost(universe.world, host); });
     }
     return hosts.isEmpty()
         ? u"No machine of this castle is called \"%1\" or runs there."_s.arg(target)
         : QString();
+}
+
+void Drills::end(const QString &target)
+{
+    if (const auto repair = m_repairs.take(target)) {
+        (*repair)();
+    }
+}
+
+void Drills::repairAfter(std::chrono::seconds duration, const QString &target, Repair repair)
+{
+    m_repairs[target] = std::make_shared<Repair>(std::move(repair));
+    // The timer of a drill that was ended early must not end the next one.
+    m_universe->scheduler.after(duration, [this, target, own = std::weak_ptr(m_repairs[target])] {
+        if (!own.expired()) {
+            end(target);
+        }
+    });
 }
 
 QJsonObject vitalsOf(Universe &universe, const QJsonObject &request)

@@ -3,19 +3,40 @@
 #pragma once
 
 #include <QJsonObject>
+#include <QMap>
+
+#include <chrono>
+#include <functional>
+#include <memory>
 
 namespace castello::lab {
 
 class Universe;
 
-/// Both take `vms`, the VMs of one castle.
+/// The failures that drills have caused in one universe and that are not repaired yet.
+class Drills
+{
+public:
+    /// `universe` must outlive it.
+    explicit Drills(Universe *universe);
 
-/// `{kind, target, seconds}`: breaks something, and puts it right after so long. Returns what is
-/// wrong with the request.
-[[nodiscard]] QString beginDrill(Universe &universe, const QJsonObject &request);
+    /// `{vms, kind, target, seconds}`: causes a failure among a castle's VMs, and repairs it after
+    /// that time. Returns what is wrong with the request.
+    [[nodiscard]] QString begin(const QJsonObject &request);
+    /// Repairs the failure of this host or machine now, if there is one.
+    void end(const QString &target);
 
-/// `{namespaces}`, those of applications: how many of everything are up, by what runs and not by
-/// what Kubernetes believes.
+private:
+    using Repair = std::function<void()>;
+
+    void repairAfter(std::chrono::seconds duration, const QString &target, Repair repair);
+
+    Universe *m_universe;
+    QMap<QString, std::shared_ptr<Repair>> m_repairs; ///< by target
+};
+
+/// `{vms, namespaces}`, those of applications: how many of everything are up, by what runs and not
+/// by what Kubernetes believes.
 [[nodiscard]] QJsonObject vitalsOf(Universe &universe, const QJsonObject &request);
 
 } // namespace castello::lab

@@ -7,7 +7,6 @@
 #include "backends/lab/core/operations/outage.h"
 #include "backends/lab/core/operations/vmclone.h"
 #include "backends/lab/guests/flux/fluxrelease.h"
-#include "backends/lab/shell/drills.h"
 #include "backends/secrets/age/agekeys.h"
 #include "backends/secrets/keystores/keystore.h"
 
@@ -144,6 +143,7 @@ void LabShell::makeUniverse()
     m_face.reset(); // before the universe that it shows
     m_universe = std::make_unique<Universe>(now, m_repositories);
     m_universe->world.release = m_release;
+    m_drills = std::make_unique<Drills>(m_universe.get());
     m_face = std::make_unique<GuestFace>(m_universe->guests, m_universe->wires);
     m_universe->world.access.addToken(labToken(), m_tokenSecret);
     m_universe->world.access.addToken(labTofuToken(), m_tokenSecret);
@@ -221,6 +221,7 @@ const QMap<QString, LabShell::Control> &LabShell::controls()
         {u"push"_s, &LabShell::pushImage},
         {u"outage"_s, &LabShell::beginOutage},
         {u"drill"_s, &LabShell::drill},
+        {u"endDrill"_s, &LabShell::endDrill},
         {u"vitals"_s, &LabShell::vitals},
         {u"secretRead"_s, &LabShell::secretRead},
         {u"secretWrite"_s, &LabShell::secretWrite},
@@ -459,7 +460,13 @@ QJsonObject LabShell::beginOutage(const QJsonObject &request)
 
 QJsonObject LabShell::drill(const QJsonObject &request)
 {
-    return done(beginDrill(*m_universe, request));
+    return done(m_drills->begin(request));
+}
+
+QJsonObject LabShell::endDrill(const QJsonObject &request)
+{
+    m_drills->end(request[u"target"].toString());
+    return {};
 }
 
 QJsonObject LabShell::vitals(const QJsonObject &request)

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "backends/lab/guests/face/guestface.h"
+#include "backends/lab/shell/drills.h"
 #include "backends/lab/shell/idleclients.h"
 #include "backends/lab/shell/labproxy.h"
 #include "backends/lab/shell/labservers.h"
@@ -82,6 +83,7 @@ private:
     [[nodiscard]] QJsonObject addTrouble(const QJsonObject &request);
     [[nodiscard]] QJsonObject addMishap(const QJsonObject &request);
     [[nodiscard]] QJsonObject drill(const QJsonObject &request);
+    [[nodiscard]] QJsonObject endDrill(const QJsonObject &request);
     [[nodiscard]] QJsonObject vitals(const QJsonObject &request);
     [[nodiscard]] QJsonObject secretRead(const QJsonObject &request);
     [[nodiscard]] QJsonObject secretWrite(const QJsonObject &request);
@@ -97,6 +99,7 @@ private:
     Secret m_tokenSecret;
     Secret m_password; ///< of the token's user
     std::unique_ptr<Universe> m_universe;
+    std::unique_ptr<Drills> m_drills;
     std::unique_ptr<GuestFace> m_face; ///< the sockets of this universe's guests
     std::unique_ptr<LabServers> m_servers;
     LabProxy m_proxy;

@@ -3,6 +3,7 @@
 // What befalls a data centre while a castle stands in it, or rises: Castello says what is missing,
 // does no more than that, and etcd decides all the while.
 #include "backends/lab/core/operations/outage.h"
+#include "backends/lab/shell/drills.h"
 #include "model/plan/diagnosis.h"
 #include "model/providers/proxmox/proxmoxkind.h"
 #include "tests/backends/engine/castlestage.h"
@@ -37,6 +38,7 @@ class TestIncidents : public QObject
 private Q_SLOTS:
     void init();
     void aHostRestarts();
+    void aDrillThatEndedEarlyDoesNotEndTheNextOne();
     void aHostIsLost();
     void aControlPlaneIsLost();
     void poolAndVmidsAreOthersByNow();
@@ -112,6 +114,34 @@ void TestIncidents::aHostRestarts()
     }
     QCOMPARE(toDo(), QStringList()); // nobody had to do anything
     QCOMPARE(m_stage->universe.guests.bootstrapCount(), 1);
+}
+
+void TestIncidents::aDrillThatEndedEarlyDoesNotEndTheNextOne()
+{
+    if (!deploy()) {
+        return;
+    }
+    lab::Universe &universe = m_stage->universe;
+    QJsonArray vms;
+    for (const auto &[vmid, vm] : universe.world.vms) {
+        vms << QString::number(vmid);
+    }
+    const QJsonObject powerCut {{u"vms"_s, vms},
+        {u"kind"_s, u"power-cut"_s},
+        {u"target"_s, u"pve2"_s},
+        {u"seconds"_s, 600}};
+    const auto isHostUp = [&universe] { return universe.world.hosts[u"pve2"_s].isReachable; };
+    lab::Drills drills(&universe);
+    QCOMPARE(drills.begin(powerCut), QString());
+    QVERIFY(!isHostUp());
+    drills.end(u"pve2"_s);
+    QVERIFY(isHostUp());
+    universe.scheduler.advance(5min);
+    QCOMPARE(drills.begin(powerCut), QString());
+    universe.scheduler.advance(9min);
+    QVERIFY(!isHostUp());
+    universe.scheduler.advance(2min);
+    QVERIFY(isHostUp());
 }
 
 void TestIncidents::aHostIsLost()

@@ -93,16 +93,20 @@ void loseHost(World &world, const QString &host, std::chrono::seconds duration)
     planReturn(world, host, duration, bringBack);
 }
 
-void crashVm(World &world, int vmid, std::chrono::seconds duration)
+void restoreHost(World &world, const QString &host)
 {
-    guestWentDown(world, vmid);
-    world.scheduler.after(duration, [&world, vmid] {
-        const auto vm = world.vms.find(vmid);
-        if (vm != world.vms.end() && !vm->second.isRunning
-            && world.hosts[vm->second.host].isReachable) {
-            startAsRoot(world, vm->second.host, vmid);
-        }
-    });
+    if (world.hosts.value(host).lostAt) {
+        bringBack(world, host);
+    }
+}
+
+void restoreVm(World &world, int vmid)
+{
+    const auto vm = world.vms.find(vmid);
+    if (vm != world.vms.end() && !vm->second.isRunning
+        && world.hosts[vm->second.host].isReachable) {
+        startAsRoot(world, vm->second.host, vmid);
+    }
 }
 
 void cutOffHost(World &world, const QString &host, std::chrono::seconds duration)

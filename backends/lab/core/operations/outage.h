@@ -11,8 +11,11 @@ namespace castello::lab {
 /// nought. Nothing when there is no such host.
 void loseHost(World &world, const QString &host, std::chrono::seconds duration);
 
-/// A VM goes off at once, and somebody starts it after `duration`.
-void crashVm(World &world, int vmid, std::chrono::seconds duration);
+/// Powers on a host that was lost. It starts its `onboot` VMs.
+void restoreHost(World &world, const QString &host);
+
+/// Starts a VM as root, unless it runs or its host is lost.
+void restoreVm(World &world, int vmid);
 
 /// A host is cut off from the others, which pass calls for it on in vain, and its VMs run on. After
 /// `duration` it joins them again with everything as it is by then; never for nought. Nothing when

@@ -3,6 +3,7 @@
 // A volume is taken back to an earlier day, and a dead machine lets go of its volumes.
 #include "backends/engine/operations/takeback.h"
 #include "backends/lab/core/operations/outage.h"
+#include "backends/lab/core/operations/vmpower.h"
 #include "tests/backends/engine/moment.h"
 #include "tests/backends/engine/volumes/datastage.h"
 #include "tests/support/says.h"
@@ -195,7 +196,7 @@ private Q_SLOTS:
         stage.universe.guests.mishaps = {};
         stage.pass(2min);
 
-        lab::crashVm(stage.universe.world, stage.vmid, 24h);
+        lab::guestWentDown(stage.universe.world, stage.vmid);
         CASTELLO_SAYS(stage.release(), u"within the last minute");
         stage.pass(10min);
         QCOMPARE(stage.answering(u"shop"_s), 0);
