@@ -271,7 +271,9 @@ QStringList TalosMachine::unmetConditions(const GuestPark &park) const
     if (!hasServices) {
         unmet.append(u"services"_s);
     }
-    if (isControlPlane() && (!s.apiServer.isOn() || !staticPodTroubles().isEmpty())) {
+    // Source: Talos machine_status.go, staticPodsCheck. A pod without a status passes, so a control
+    // plane can be ready before its API server runs. This was also seen with Talos v1.13.9.
+    if (!staticPodTroubles().isEmpty()) {
         unmet.append(u"staticPods"_s);
     }
     const TalosCluster *known = cluster(park);

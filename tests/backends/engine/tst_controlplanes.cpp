@@ -10,6 +10,8 @@
 #include "backends/engine/operations/recovery.h"
 #include "backends/engine/preflight/addresscheck.h"
 #include "backends/engine/upkeep/upkeep.h"
+#include "backends/lab/core/operations/outage.h"
+#include "backends/lab/core/operations/vmpower.h"
 #include "model/plan/plandraft.h"
 #include "tests/backends/engine/health/livingstage.h"
 #include "tests/backends/engine/moment.h"
@@ -106,15 +108,13 @@ private Q_SLOTS:
         QCOMPARE(countApiServers(stage), 2);
     }
 
-    void aBadPatchStopsAtTheFirstRecreatedControlPlane()
+    void recreatingControlPlanesEndsWithRunningApiServers()
     {
         LivingStage stage(plainCastle(3));
-        stage.castle.cluster.patches = {crashingApiServerPatch()};
         stage.castle.groups.first().addresses
             = {{u"lan"_s, parsed<AddressRange>(u"192.168.1.201-192.168.1.204"_s)}};
-        CASTELLO_SAYS(deployFailure(stage), u"unknown flag: --insecure-port");
-        stage.universe.scheduler.advance(5min);
-        QCOMPARE(countApiServers(stage), 2);
+        QCOMPARE(deployFailure(stage), QString());
+        QCOMPARE(countApiServers(stage), 3);
     }
 
     void removingThePatchRepairsAClusterWithoutApiServer()
@@ -231,7 +231,24 @@ private Q_SLOTS:
         CASTELLO_SAYS(lastLine(true), u"Z command failed");
     }
 
-    void aSilentWatchGivesNoAllClear()
+    void theLastNodeOfASilentWatchGivesNoAllClear()
+    {
+        LivingStage stage(plainCastle(1, 1));
+        (void)stage.lookOnce(); // Kubernetes objects are not read again, as with a silent watch
+        const auto etcdState = [&stage] {
+            stage.universe.scheduler.advance(15s);
+            (void)stage.wait(lookAtProviders(stage.lookout, {})).value();
+            stage.report = digest(*stage.lookout).report;
+            return std::ranges::find(stage.report.items, HealthKind::Etcd, &HealthItem::kind)
+                ->state;
+        };
+        lab::guestWentDown(stage.universe.world, 400);
+        QCOMPARE(etcdState(), HealthState::Failed);
+        lab::restoreVm(stage.universe.world, 400);
+        QCOMPARE_NE(etcdState(), HealthState::Healthy); // the VM runs, but has not booted yet
+    }
+
+    void aRecreatedControlPlaneGivesNoAllClear()
     {
         LivingStage stage(plainCastle(1, 1));
         stage.watch();
@@ -271,8 +288,9 @@ private Q_SLOTS:
         stage.restore(files); // without that new snapshot
         stage.universe.world.removeVm(400);
         QVERIFY(!deployFailure(stage).isEmpty());
-        CASTELLO_SAYS(stage.wait(proposeRecovery(stage.open(), {}, {})).error().message,
-            u"older than every machine");
+        const auto proposal = stage.wait(proposeRecovery(stage.open(), {}, {}));
+        QVERIFY(!proposal);
+        CASTELLO_SAYS(proposal.error().message, u"older than every machine");
     }
 
     void aNewClusterIsNotHealthySinceTheOldOne()

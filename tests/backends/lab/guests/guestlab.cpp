@@ -161,7 +161,8 @@ bool GuestLab::isReady(std::initializer_list<int> vmids)
 {
     return std::ranges::all_of(vmids, [this](int vmid) {
         return machine(vmid).stage() == TalosMachine::Stage::Running
-            && machine(vmid).unmetConditions(park).isEmpty();
+            && machine(vmid).unmetConditions(park).isEmpty()
+            && (!machine(vmid).isControlPlane() || machine(vmid).isApiServerUp());
     });
 }
 
