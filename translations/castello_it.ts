@@ -1121,6 +1121,14 @@ Non invia a nessuno informazioni su di te. Licenza: Apache 2.0.</translation>
         <source>Fix the container&apos;s settings or image. The log of its previous run says why it exits</source>
         <translation>Correggi le impostazioni o l&apos;immagine del container. Il log dell&apos;esecuzione precedente indica perché termina</translation>
     </message>
+    <message>
+        <source>Longhorn protects a volume whose data depends on this machine.</source>
+        <translation>Longhorn protegge un volume i cui dati dipendono da questa macchina.</translation>
+    </message>
+    <message>
+        <source>Deploy again when each volume has a healthy replica on another machine. Do not change Longhorn&apos;s PodDisruptionBudget.</source>
+        <translation>Ripeti il deploy quando ogni volume ha una replica sana su un&apos;altra macchina. Non modificare il PodDisruptionBudget di Longhorn.</translation>
+    </message>
 </context>
 <context>
     <name>castello::DiagramCommands</name>

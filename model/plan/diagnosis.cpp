@@ -146,6 +146,13 @@ const QList<FailureSignature> &signatures()
                 "The virtual IP (VIP) must be in the control planes' network, and this computer "
                 "must have a route to that network.")},
         {{StepKind::CordonAndDrain},
+            "instance-manager",
+            QT_TRANSLATE_NOOP("castello::Diagnosis",
+                "Longhorn protects a volume whose data depends on this machine."),
+            QT_TRANSLATE_NOOP("castello::Diagnosis",
+                "Deploy again when each volume has a healthy replica on another machine. Do not "
+                "change Longhorn's PodDisruptionBudget.")},
+        {{StepKind::CordonAndDrain},
             "",
             QT_TRANSLATE_NOOP("castello::Diagnosis",
                 "Pods cannot be evicted: it would violate a PodDisruptionBudget."),

@@ -82,6 +82,9 @@ void TestDiagnosis::namesTheCause_data()
         << StepKind::AwaitKubernetes << ErrorCode::Timeout << QString() << u"endpoint"_s;
     QTest::newRow("budget") << StepKind::CordonAndDrain << ErrorCode::Timeout << QString()
                             << u"PodDisruptionBudget"_s;
+    QTest::newRow("Longhorn's budget")
+        << StepKind::CordonAndDrain << ErrorCode::Timeout << u"longhorn-system/instance-manager-1"_s
+        << u"Longhorn protects a volume"_s;
     QTest::newRow("does not end") << StepKind::ShutDownVm << ErrorCode::Timeout << QString()
                                   << u"does not shut down"_s;
 }
