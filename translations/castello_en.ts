@@ -1119,6 +1119,14 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
         <source>Fix the container&apos;s settings or image. The log of its previous run says why it exits</source>
         <translation type="unfinished"></translation>
     </message>
+    <message>
+        <source>Longhorn protects a volume whose data depends on this machine.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Deploy again when each volume has a healthy replica on another machine. Do not change Longhorn&apos;s PodDisruptionBudget.</source>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
     <name>castello::DiagramCommands</name>
@@ -1364,15 +1372,35 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>The lab repairs the failure by itself. The report follows when everything is up again.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>Cause that Health showed: %1</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
         <source>Remedy that Health showed: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Events during the drill</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>No events yet.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>No failure drill is running</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>This drill cannot be ended early</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The failure is already repaired</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The failure is repaired. Waiting for everything to be up again…</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -4242,10 +4270,6 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
         </translation>
     </message>
     <message>
-        <source>%1 has %2 free.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>All machines of the castle are created in this resource pool. A dedicated pool limits the privileges that the token needs</source>
         <translation type="unfinished"></translation>
     </message>
@@ -4287,6 +4311,10 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
     </message>
     <message>
         <source>Trust the server&apos;s CA, so that &amp;you need not confirm its next certificate</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The disk storage %1 has %2 free.</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -5074,11 +5102,11 @@ Click to add it, or drag it onto the canvas.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Sa&amp;ve and use this server</source>
+        <source>Use a passphrase file…</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Use a passphrase file…</source>
+        <source>Use this ser&amp;ver</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -6468,6 +6496,10 @@ Runs after: %2</source>
         <source>Remove the secret</source>
         <translation type="unfinished"></translation>
     </message>
+    <message>
+        <source>Token</source>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
     <name>castello::ServerBox</name>
@@ -7122,10 +7154,6 @@ The key is added to ~/.ssh/known_hosts, and Flux will trust it too.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>not checked yet</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>nothing deployed</source>
         <translation type="unfinished"></translation>
     </message>
@@ -7204,6 +7232,10 @@ The key is added to ~/.ssh/known_hosts, and Flux will trust it too.</source>
     </message>
     <message>
         <source>run paused</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>machines not queried yet</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -14402,10 +14434,6 @@ The key is added to ~/.ssh/known_hosts, and Flux will trust it too.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>%1 denied access; store an authorized token with “castello secret set NAME”, and set the repository&apos;s credentials to that name in the castle file</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>this computer does not know the SSH host key for %1; connect to the server once with ssh, verify the fingerprint, and try again</source>
         <translation type="unfinished"></translation>
     </message>
@@ -19559,6 +19587,158 @@ The key is added to ~/.ssh/known_hosts, and Flux will trust it too.</source>
     <message>
         <source>setup,set up,token,secret,credentials,age key,deploy key,git,ssh</source>
         <comment>search words</comment>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Backup is overdue</source>
+        <comment>health</comment>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Cut off</source>
+        <comment>health</comment>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Expired</source>
+        <comment>health</comment>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>VM is missing</source>
+        <comment>health</comment>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>HA gave up</source>
+        <comment>health</comment>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Host is offline</source>
+        <comment>health</comment>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Cannot be listed</source>
+        <comment>health</comment>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>A member is down</source>
+        <comment>health</comment>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Nearly full</source>
+        <comment>health</comment>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>No backup job</source>
+        <comment>health</comment>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>No matching tag</source>
+        <comment>health</comment>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>No quorum</source>
+        <comment>health</comment>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Not in the volume list</source>
+        <comment>health</comment>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Not registered</source>
+        <comment>health</comment>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Not renewed</source>
+        <comment>health</comment>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Offline</source>
+        <comment>health</comment>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Overdue</source>
+        <comment>health</comment>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Paused</source>
+        <comment>health</comment>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Request refused</source>
+        <comment>health</comment>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Scaled to 0</source>
+        <comment>health</comment>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Stopped</source>
+        <comment>health</comment>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Stuck</source>
+        <comment>health</comment>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Talos is unreachable</source>
+        <comment>health</comment>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Unavailable</source>
+        <comment>health</comment>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Unreachable</source>
+        <comment>health</comment>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Status unknown</source>
+        <comment>health</comment>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Replicas are missing</source>
+        <comment>health</comment>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>No usable replica</source>
+        <comment>health</comment>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 denied access; store an authorized token in the key store entry that the repository&apos;s credentials name</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>E&amp;nd the drill</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Repairs the simulated failure now</source>
         <translation type="unfinished"></translation>
     </message>
 </context>

@@ -1374,16 +1374,36 @@ Non invia a nessuno informazioni su di te. Licenza: Apache 2.0.</translation>
         <translation>Rapporto dell&apos;esercitazione</translation>
     </message>
     <message>
-        <source>The lab repairs the failure by itself. The report follows when everything is up again.</source>
-        <translation>Il lab ripara il guasto da solo. Il rapporto arriva quando tutto è di nuovo attivo.</translation>
-    </message>
-    <message>
         <source>Cause that Health showed: %1</source>
         <translation>Causa mostrata in Stato: %1</translation>
     </message>
     <message>
         <source>Remedy that Health showed: %1</source>
         <translation>Rimedio mostrato in Stato: %1</translation>
+    </message>
+    <message>
+        <source>Events during the drill</source>
+        <translation>Eventi durante l&apos;esercitazione</translation>
+    </message>
+    <message>
+        <source>No events yet.</source>
+        <translation>Ancora nessun evento.</translation>
+    </message>
+    <message>
+        <source>No failure drill is running</source>
+        <translation>Nessuna esercitazione è in corso</translation>
+    </message>
+    <message>
+        <source>This drill cannot be ended early</source>
+        <translation>Questa esercitazione non si può terminare in anticipo</translation>
+    </message>
+    <message>
+        <source>The failure is already repaired</source>
+        <translation>Il guasto è già riparato</translation>
+    </message>
+    <message>
+        <source>The failure is repaired. Waiting for everything to be up again…</source>
+        <translation>Il guasto è riparato. In attesa che tutto torni attivo…</translation>
     </message>
 </context>
 <context>
@@ -4254,10 +4274,6 @@ Non invia a nessuno informazioni su di te. Licenza: Apache 2.0.</translation>
         </translation>
     </message>
     <message>
-        <source>%1 has %2 free.</source>
-        <translation>%1 ha %2 liberi.</translation>
-    </message>
-    <message>
         <source>All machines of the castle are created in this resource pool. A dedicated pool limits the privileges that the token needs</source>
         <translation>Tutte le macchine del castello vengono create in questo pool di risorse. Un pool dedicato limita i privilegi necessari al token</translation>
     </message>
@@ -4300,6 +4316,10 @@ Non invia a nessuno informazioni su di te. Licenza: Apache 2.0.</translation>
     <message>
         <source>Trust the server&apos;s CA, so that &amp;you need not confirm its next certificate</source>
         <translation>Fidati della CA del ser&amp;ver, e quindi anche del suo prossimo certificato</translation>
+    </message>
+    <message>
+        <source>The disk storage %1 has %2 free.</source>
+        <translation>Lo storage dei dischi %1 ha %2 liberi.</translation>
     </message>
 </context>
 <context>
@@ -5088,12 +5108,12 @@ Fai clic per aggiungerlo, o trascinalo sul canvas.</translation>
         <translation>Avanzamento della connessione a Proxmox VE</translation>
     </message>
     <message>
-        <source>Sa&amp;ve and use this server</source>
-        <translation>Salva le im&amp;postazioni</translation>
-    </message>
-    <message>
         <source>Use a passphrase file…</source>
         <translation>Usa un file con passphrase…</translation>
+    </message>
+    <message>
+        <source>Use this ser&amp;ver</source>
+        <translation>Usa questo ser&amp;ver</translation>
     </message>
 </context>
 <context>
@@ -6483,6 +6503,10 @@ Viene eseguito dopo: %2</translation>
         <source>Remove the secret</source>
         <translation>Rimuovi il segreto</translation>
     </message>
+    <message>
+        <source>Token</source>
+        <translation>Token</translation>
+    </message>
 </context>
 <context>
     <name>castello::ServerBox</name>
@@ -7141,10 +7165,6 @@ La chiave viene aggiunta a ~/.ssh/known_hosts e sarà attendibile anche per Flux
         <translation>Lab</translation>
     </message>
     <message>
-        <source>not checked yet</source>
-        <translation>non ancora verificato</translation>
-    </message>
-    <message>
         <source>nothing deployed</source>
         <translation>nessun deploy</translation>
     </message>
@@ -7224,6 +7244,10 @@ La chiave viene aggiunta a ~/.ssh/known_hosts e sarà attendibile anche per Flux
     <message>
         <source>run paused</source>
         <translation>esecuzione in pausa</translation>
+    </message>
+    <message>
+        <source>machines not queried yet</source>
+        <translation>macchine non ancora interrogate</translation>
     </message>
 </context>
 <context>
@@ -14423,10 +14447,6 @@ La chiave viene aggiunta a ~/.ssh/known_hosts e sarà attendibile anche per Flux
         <translation>%1 ha negato l&apos;accesso; carica nell’ssh-agent una chiave autorizzata (ssh-add), oppure registra la tua chiave sul server Git</translation>
     </message>
     <message>
-        <source>%1 denied access; store an authorized token with “castello secret set NAME”, and set the repository&apos;s credentials to that name in the castle file</source>
-        <translation>%1 ha negato l&apos;accesso; salva un token autorizzato con “castello secret set NOME” e indica quel nome come credentials del repository nel file del castello</translation>
-    </message>
-    <message>
         <source>this computer does not know the SSH host key for %1; connect to the server once with ssh, verify the fingerprint, and try again</source>
         <translation>questo computer non conosce la chiave host SSH di %1; collegati una volta al server con ssh, verifica l’impronta e riprova</translation>
     </message>
@@ -19582,6 +19602,158 @@ La chiave viene aggiunta a ~/.ssh/known_hosts e sarà attendibile anche per Flux
         <source>setup,set up,token,secret,credentials,age key,deploy key,git,ssh</source>
         <comment>search words</comment>
         <translation>setup,configurazione,token,segreto,credenziali,chiave age,chiave di deploy,git,ssh</translation>
+    </message>
+    <message>
+        <source>Backup is overdue</source>
+        <comment>health</comment>
+        <translation>Backup in ritardo</translation>
+    </message>
+    <message>
+        <source>Cut off</source>
+        <comment>health</comment>
+        <translation>Isolato</translation>
+    </message>
+    <message>
+        <source>Expired</source>
+        <comment>health</comment>
+        <translation>Scaduto</translation>
+    </message>
+    <message>
+        <source>VM is missing</source>
+        <comment>health</comment>
+        <translation>Manca la VM</translation>
+    </message>
+    <message>
+        <source>HA gave up</source>
+        <comment>health</comment>
+        <translation>HA ha rinunciato</translation>
+    </message>
+    <message>
+        <source>Host is offline</source>
+        <comment>health</comment>
+        <translation>L&apos;host è offline</translation>
+    </message>
+    <message>
+        <source>Cannot be listed</source>
+        <comment>health</comment>
+        <translation>Elenco non disponibile</translation>
+    </message>
+    <message>
+        <source>A member is down</source>
+        <comment>health</comment>
+        <translation>Un membro è fermo</translation>
+    </message>
+    <message>
+        <source>Nearly full</source>
+        <comment>health</comment>
+        <translation>Quasi pieno</translation>
+    </message>
+    <message>
+        <source>No backup job</source>
+        <comment>health</comment>
+        <translation>Nessun job di backup</translation>
+    </message>
+    <message>
+        <source>No matching tag</source>
+        <comment>health</comment>
+        <translation>Nessun tag corrispondente</translation>
+    </message>
+    <message>
+        <source>No quorum</source>
+        <comment>health</comment>
+        <translation>Senza quorum</translation>
+    </message>
+    <message>
+        <source>Not in the volume list</source>
+        <comment>health</comment>
+        <translation>Non è nell&apos;elenco dei volumi</translation>
+    </message>
+    <message>
+        <source>Not registered</source>
+        <comment>health</comment>
+        <translation>Non registrata</translation>
+    </message>
+    <message>
+        <source>Not renewed</source>
+        <comment>health</comment>
+        <translation>Non rinnovato</translation>
+    </message>
+    <message>
+        <source>Offline</source>
+        <comment>health</comment>
+        <translation>Offline</translation>
+    </message>
+    <message>
+        <source>Overdue</source>
+        <comment>health</comment>
+        <translation>In ritardo</translation>
+    </message>
+    <message>
+        <source>Paused</source>
+        <comment>health</comment>
+        <translation>In pausa</translation>
+    </message>
+    <message>
+        <source>Request refused</source>
+        <comment>health</comment>
+        <translation>Richiesta rifiutata</translation>
+    </message>
+    <message>
+        <source>Scaled to 0</source>
+        <comment>health</comment>
+        <translation>Scalato a 0</translation>
+    </message>
+    <message>
+        <source>Stopped</source>
+        <comment>health</comment>
+        <translation>Spenta</translation>
+    </message>
+    <message>
+        <source>Stuck</source>
+        <comment>health</comment>
+        <translation>Bloccato</translation>
+    </message>
+    <message>
+        <source>Talos is unreachable</source>
+        <comment>health</comment>
+        <translation>Talos non è raggiungibile</translation>
+    </message>
+    <message>
+        <source>Unavailable</source>
+        <comment>health</comment>
+        <translation>Non disponibile</translation>
+    </message>
+    <message>
+        <source>Unreachable</source>
+        <comment>health</comment>
+        <translation>Non raggiungibile</translation>
+    </message>
+    <message>
+        <source>Status unknown</source>
+        <comment>health</comment>
+        <translation>Stato sconosciuto</translation>
+    </message>
+    <message>
+        <source>Replicas are missing</source>
+        <comment>health</comment>
+        <translation>Mancano repliche</translation>
+    </message>
+    <message>
+        <source>No usable replica</source>
+        <comment>health</comment>
+        <translation>Nessuna replica utilizzabile</translation>
+    </message>
+    <message>
+        <source>%1 denied access; store an authorized token in the key store entry that the repository&apos;s credentials name</source>
+        <translation>%1 ha negato l&apos;accesso; salva un token autorizzato nella voce dell&apos;archivio delle chiavi indicata da credentials del repository</translation>
+    </message>
+    <message>
+        <source>E&amp;nd the drill</source>
+        <translation>&amp;Termina l&apos;esercitazione</translation>
+    </message>
+    <message>
+        <source>Repairs the simulated failure now</source>
+        <translation>Ripara subito il guasto simulato</translation>
     </message>
 </context>
 <context>

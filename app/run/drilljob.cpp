@@ -60,6 +60,7 @@ Async<void> runDrill(
         {u"kind"_s, stableName(order.drill.kind)},
         {u"target"_s, order.drill.target},
         {u"seconds"_s, int(order.drill.duration.count())}};
+    const QJsonObject end {{u"request"_s, u"endDrill"_s}, {u"target"_s, order.drill.target}};
     CASTELLO_CO_TRY(first, askLab(lab, look, stop));
     const Vitals before = vitalsFromJson(first);
     if (before.gauges.isEmpty() || !before.isWhole()) {
@@ -70,13 +71,18 @@ Async<void> runDrill(
     tell(before);
     CASTELLO_CO_CHECK(askLab(lab, begin, stop));
     const SystemClock clock;
-    auto lastTrouble = before.time + order.drill.duration;
+    auto repair = before.time + order.drill.duration;
+    auto lastTrouble = before.time;
     for (;;) {
         CASTELLO_CO_TRY(answer, askLab(lab, look, stop));
         const Vitals now = vitalsFromJson(answer);
         tell(now);
-        lastTrouble = now.isWhole() ? lastTrouble : std::max(lastTrouble, now.time);
-        if (now.time > std::min(lastTrouble + 40s, before.time + order.drill.duration + 15min)) {
+        if (order.endEarly.stop_requested() && now.time < repair) {
+            CASTELLO_CO_CHECK(askLab(lab, end, stop));
+            repair = now.time;
+        }
+        lastTrouble = now.isWhole() ? lastTrouble : now.time;
+        if (now.time > std::min(std::max(lastTrouble, repair) + 40s, repair + 15min)) {
             co_return {};
         }
         CASTELLO_CO_CHECK(clock.sleepFor(200ms, stop));

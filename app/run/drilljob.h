@@ -14,6 +14,7 @@ struct DrillOrder
     Drill drill;
     QStringList vms;
     QStringList namespaces; ///< of its applications
+    std::stop_token endEarly; ///< asks the lab to repair the failure of a host or machine now
 };
 
 /// Tells the vitals before the drill, then five times a second until all has been up again for a

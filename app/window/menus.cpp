@@ -200,7 +200,8 @@ TopBarMenus makeMenus(QMenuBar *bar,
             u"drill.crash"_s,
             u"drill.full-disk"_s,
             u"drill.dhcp"_s,
-            u"drill.lost-etcd"_s});
+            u"drill.lost-etcd"_s,
+            u"drill.end"_s});
     fill(bar->addMenu(Text::tr("&Help")),
         actions,
         {u"help.welcome"_s,

@@ -95,7 +95,7 @@ void StatusLine::showWorld()
         : !m_workspace->access.cloud().isEmpty()
         ? m_workspace->access.cloud()
         : targetName(m_workspace->access.castle(), Place::Providers);
-    QString state = tr("not checked yet");
+    QString state = tr("machines not queried yet");
     int total = 0;
     int ready = 0;
     if (view) {

@@ -153,7 +153,10 @@ void Workbench::addOperatePanels()
         auto *health = new HealthPanel(m_workspace);
         health->setCommands([this] { return commands(subjectCommandIds(*m_workspace)); });
         health->causes()->setRemedies([this](const HealthItem &item) {
-            return commands(remedyCommandIds(*m_workspace, item));
+            QAction *end = m_actions->action(u"drill.end"_s);
+            const bool isDrilled = end->isEnabled() && item.kind <= HealthKind::Disk;
+            return (isDrilled ? QList<QAction *> {end} : QList<QAction *>())
+                + commands(remedyCommandIds(*m_workspace, item));
         });
         health->addBackupCard(
             m_actions->action(u"cluster.backup"_s), m_actions->action(u"cluster.restore"_s));
@@ -163,11 +166,15 @@ void Workbench::addOperatePanels()
     addPanel(u"usage"_s, tr("Usage"), [this] { return new UsagePanel(m_workspace); }, m_monitors);
     addPanel(
         u"events"_s, tr("Events"), [this] { return new EventsPanel(m_workspace); }, m_monitors);
-    addPanel(
-        u"drills"_s,
-        tr("Failure drills"),
-        [this] { return new DrillPanel(m_workspace); },
-        m_monitors);
+    const auto makeDrills = [this] {
+        QAction *end = m_actions->action(u"drill.end"_s);
+        auto *drills = new DrillPanel(m_workspace, end);
+        connect(drills, &DrillPanel::endObstacleChanged, end, [end](const QString &reason) {
+            setObstacle(end, reason);
+        });
+        return drills;
+    };
+    addPanel(u"drills"_s, tr("Failure drills"), makeDrills, m_monitors);
     connect(m_canvas->viewModel(), &CanvasViewModel::healthWanted, this, [this] {
         reveal(u"health"_s);
     });
@@ -181,6 +188,13 @@ void Workbench::addActivityPanels()
             &ProblemsPanel::connectWanted,
             m_actions->action(u"castle.connect"_s),
             &QAction::trigger);
+        connect(problems, &ProblemsPanel::fieldWanted, this, [this](const QString &path) {
+            if (m_mode == Mode::Design) {
+                reveal(u"inspector"_s);
+                static_cast<InspectorPanel *>(m_panels[u"inspector"_s]->content())
+                    ->editFieldAt(path);
+            }
+        });
         return problems;
     };
     LazyPanel *problems = addPanel(u"problems"_s, tr("Problems"), makeProblems, m_activity);

@@ -19,6 +19,7 @@ bool NeededSecret::accepts(const Secret &value) const
     case Form::Url:
         return text.startsWith("https://") || text.startsWith("http://");
     case Form::Text:
+    case Form::Token:
         break;
     }
     return !text.isEmpty();
@@ -38,7 +39,8 @@ QList<NeededSecret> neededSecrets(const Castle &castle)
         {castle.gitops.workloads, std::optional<GitRepository>(castle.gitops.infrastructure)}) {
         if (repository && repository->remote.startsWith(u"https://")) {
             add({repository->credentials,
-                Text::tr("Access token that can push to %1").arg(repository->remote)});
+                Text::tr("Access token that can push to %1").arg(repository->remote),
+                Form::Token});
         }
     }
     const Components &components = castle.components;
@@ -50,7 +52,8 @@ QList<NeededSecret> neededSecrets(const Castle &castle)
     }
     if (components.certManager && components.certManager->challenge != AcmeChallenge::Http) {
         add({components.certManager->dnsCredentials,
-            Text::tr("API token of the DNS provider, with permission to edit records")});
+            Text::tr("API token of the DNS provider, with permission to edit records"),
+            Form::Token});
     }
     if (components.alerts) {
         add({components.alerts->credentials, Text::tr("Webhook URL for Flux alerts"), Form::Url});

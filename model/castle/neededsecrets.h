@@ -12,6 +12,7 @@ struct NeededSecret
 {
     enum class Form {
         Text,
+        Token,
         KeyPair, ///< `KEY-ID:SECRET`
         Login, ///< `USER:PASSWORD`
         Url,

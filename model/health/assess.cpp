@@ -3,6 +3,7 @@
 #include "model/health/assess.h"
 
 #include "model/base/text.h"
+#include "model/health/rootcauses.h"
 #include "model/health/upkeep.h"
 
 #include <algorithm>
@@ -95,10 +96,8 @@ QStringList consequencesForWorkloads(const ObservedCastle &seen, const QStringLi
             (there == workload.pods.size() ? gone : thinned).append(workload.fullName());
         }
     }
-    for (QStringList *names : {&gone, &thinned}) { // the user's own workloads first
-        std::ranges::stable_partition(
-            *names, [](const QString &it) { return !it.contains(u"-system/"); });
-    }
+    std::ranges::stable_partition(gone, isUsersOwn);
+    std::ranges::stable_partition(thinned, isUsersOwn);
     QStringList sentences;
     if (!gone.isEmpty()) {
         sentences << Text::tr("Workloads with no pod until one starts on another node: %1.")

@@ -62,6 +62,48 @@ QList<RootCause> rootCausesOf(const QList<HealthItem> &troubles)
     return groups.values();
 }
 
+QString reasonText(const HealthItem &item)
+{
+    const QMap<QString, QString> texts {
+        {u"BackupOverdue"_s, Text::tr("Backup is overdue", "health")},
+        {u"CutOff"_s, Text::tr("Cut off", "health")},
+        {u"Expired"_s, Text::tr("Expired", "health")},
+        {u"Gone"_s, Text::tr("VM is missing", "health")},
+        {u"HaError"_s, Text::tr("HA gave up", "health")},
+        {u"HostOffline"_s, Text::tr("Host is offline", "health")},
+        {u"ListFailed"_s, Text::tr("Cannot be listed", "health")},
+        {u"MemberDown"_s, Text::tr("A member is down", "health")},
+        {u"NearlyFull"_s, Text::tr("Nearly full", "health")},
+        {u"NoBackupJob"_s, Text::tr("No backup job", "health")},
+        {u"NoMatchingTag"_s, Text::tr("No matching tag", "health")},
+        {u"NoQuorum"_s, Text::tr("No quorum", "health")},
+        {u"NotListed"_s, Text::tr("Not in the volume list", "health")},
+        {u"NotRegistered"_s, Text::tr("Not registered", "health")},
+        {u"NotRenewed"_s, Text::tr("Not renewed", "health")},
+        {u"Offline"_s, Text::tr("Offline", "health")},
+        {u"Overdue"_s, Text::tr("Overdue", "health")},
+        {u"Paused"_s, Text::tr("Paused", "health")},
+        {u"Refused"_s, Text::tr("Request refused", "health")},
+        {u"ScaledToZero"_s, Text::tr("Scaled to 0", "health")},
+        {u"Stopped"_s, Text::tr("Stopped", "health")},
+        {u"Stuck"_s, Text::tr("Stuck", "health")},
+        {u"TalosUnreachable"_s, Text::tr("Talos is unreachable", "health")},
+        {u"Unavailable"_s, Text::tr("Unavailable", "health")},
+        {u"Unreachable"_s, Text::tr("Unreachable", "health")},
+        {u"Unseen"_s, Text::tr("Status unknown", "health")},
+        {u"degraded"_s, Text::tr("Replicas are missing", "health")},
+        {u"faulted"_s, Text::tr("No usable replica", "health")},
+        {u"MachineDown"_s, item.words},
+        {QString(), toText(item.state)},
+    };
+    return texts.value(item.reason, item.reason);
+}
+
+bool isUsersOwn(const QString &name)
+{
+    return !name.contains(u"-system/");
+}
+
 BackupSummary backupSummaryOf(const QList<HealthItem> &items)
 {
     BackupSummary summary;

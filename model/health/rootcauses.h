@@ -22,6 +22,13 @@ struct RootCause
 /// kept.
 [[nodiscard]] QList<RootCause> rootCausesOf(const QList<HealthItem> &troubles);
 
+/// A few translated words on what is wrong. Reasons that Kubernetes, Talos or Flux gave, such as
+/// `CrashLoopBackOff`, are kept, because users search for them.
+[[nodiscard]] QString reasonText(const HealthItem &item);
+
+/// Whether `NAMESPACE/NAME` is one of the user's objects, and not of a system namespace.
+[[nodiscard]] bool isUsersOwn(const QString &name);
+
 /// The state of the Longhorn volumes' backups.
 struct BackupSummary
 {

@@ -29,6 +29,7 @@ Chip {
 
         anchors.verticalCenter: parent.verticalCenter
         color: Theme.pending
+        elide: Text.ElideMiddle // the end counts the other edits
         font.pixelSize: Theme.smallTextSize
         text: qsTr("Not deployed yet:  %1").arg(root.summary)
         width: root.width - discard.width - 30

@@ -99,7 +99,6 @@ QSize InspectorPanel::sizeHint() const
 
 void InspectorPanel::editName()
 {
-    m_tabs->setCurrent(m_settings);
     const auto row = std::ranges::find_if(m_rows, [](const FieldRow *candidate) {
         return candidate->field().use == FormField::Use::Name
             || candidate->field().id == u"hostname";
@@ -108,9 +107,29 @@ void InspectorPanel::editName()
         editFirst();
         return;
     }
-    m_fold->setChecked(m_fold->isChecked() || m_advancedBox->isAncestorOf(*row));
-    (*row)->input()->setFocus(Qt::ShortcutFocusReason);
-    static_cast<QLineEdit *>((*row)->input())->selectAll();
+    focusRow(*row);
+}
+
+void InspectorPanel::editFieldAt(const QString &path)
+{
+    const auto row = std::ranges::find_if(m_rows, [&path](const FieldRow *candidate) {
+        const FormField &field = candidate->field();
+        return field.use == FormField::Use::Value
+            && (path + u'.').startsWith(field.target.paths.value(0) + u'.');
+    });
+    if (row != m_rows.cend()) {
+        focusRow(*row);
+    }
+}
+
+void InspectorPanel::focusRow(FieldRow *row)
+{
+    m_tabs->setCurrent(m_settings);
+    m_fold->setChecked(m_fold->isChecked() || m_advancedBox->isAncestorOf(row));
+    row->input()->setFocus(Qt::ShortcutFocusReason);
+    if (auto *line = qobject_cast<QLineEdit *>(row->input())) {
+        line->selectAll();
+    }
 }
 
 void InspectorPanel::editFirst()

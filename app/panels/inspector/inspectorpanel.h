@@ -38,6 +38,8 @@ public:
     void editName();
     /// Gives the keyboard to the first field.
     void editFirst();
+    /// Focuses the field for this dotted path of the castle file, if the form has one.
+    void editFieldAt(const QString &path);
     /// Asked for what can be done with the monitor's subject.
     void setCommands(std::function<QList<QAction *>()> commands);
 
@@ -63,6 +65,7 @@ private:
     void showAdvanced();
     QWidget *makeAdvanced(QWidget *parent);
     void shapeRows();
+    void focusRow(FieldRow *row);
     void showRow(FieldRow *row);
     void orderTab();
     void edit(FieldRow *row, const QString &text);

@@ -89,13 +89,12 @@ void CourseDelegate::paint(
             ? area.height()
             : std::max(kLeast, area.height() * gauge.up / gauge.wanted);
         const int left = at == 0 ? area.left() : xOf(samples.at(at));
-        painter->fillRect(left,
-            area.bottom() + 1 - height,
-            xOf(samples.at(at + 1)) - left,
-            height,
-            gauge.isWhole()         ? theme.ok()
-                : gauge.isServing() ? theme.warning()
-                                    : theme.error());
+        QColor colour = gauge.isWhole() ? theme.ok()
+            : gauge.isServing()         ? theme.warning()
+                                        : theme.error();
+        colour.setAlphaF(gauge.isServing() ? 0.55F : 1.0F); // an outage stands out
+        painter->fillRect(
+            left, area.bottom() + 1 - height, xOf(samples.at(at + 1)) - left, height, colour);
     }
     painter->fillRect(start, option.rect.top(), 1, option.rect.height(), theme.error());
 }

@@ -5,14 +5,20 @@
 #include "app/panels/living/drillmodel.h"
 #include "app/panels/living/livingtable.h"
 #include "app/run/drilljob.h"
+#include "app/widgets/focus.h"
+#include "app/widgets/parts.h"
 #include "app/widgets/spokenlabel.h"
 #include "app/workspace.h"
 #include "model/health/rootcauses.h"
 
 #include <QAccessible>
+#include <QBoxLayout>
 #include <QComboBox>
+#include <QHeaderView>
+#include <QLabel>
 #include <QPushButton>
 #include <QSplitter>
+#include <QStackedLayout>
 
 namespace castello {
 
@@ -29,7 +35,7 @@ QString drillObstacle(const Workspace &workspace)
         : QString();
 }
 
-DrillPanel::DrillPanel(Workspace *workspace, QWidget *parent)
+DrillPanel::DrillPanel(Workspace *workspace, QAction *end, QWidget *parent)
     : LivingPanel(workspace,
           tr("Deploy to the simulated lab. Then cut a host's power or crash a machine here, and "
              "see how the cluster reacts."),
@@ -39,6 +45,12 @@ DrillPanel::DrillPanel(Workspace *workspace, QWidget *parent)
     , m_target(new QComboBox)
     , m_start(new QPushButton(tr("Start the failure drill")))
     , m_model(new DrillModel(this))
+    , m_pages(new QStackedLayout)
+    , m_title(newParagraph({}, u"title"_s))
+    , m_events(new LivingTable(u"drillEvents"_s,
+          tr("Events during the drill"),
+          monitor().events(),
+          {u"Wed 00:00:00 MM"_s, u"controlplane-1/kubelet"_s, QString(), u"Message"_s}))
     , m_report(new RowDetails(u"drillReport"_s, tr("Report of the failure drill")))
     , m_job(&workspace->run)
 {
@@ -64,20 +76,34 @@ DrillPanel::DrillPanel(Workspace *workspace, QWidget *parent)
     auto *halves = new QSplitter;
     halves->setHandleWidth(1);
     halves->addWidget(table);
-    halves->addWidget(m_report);
-    halves->setSizes({6000, 4000});
+    halves->addWidget(newFrame({}, m_pages));
+    halves->setSizes({5000, 5000});
+    m_pages->addWidget(m_report);
+    m_pages->addWidget(newProgressPage(end));
     fill({m_kind, m_target, m_start}, {halves});
     setSpokenLabel(m_kind, tr("Failure drill"));
     setSpokenLabel(m_target, tr("Host or machine"));
 
     connect(m_kind, &QComboBox::currentIndexChanged, this, &DrillPanel::listTargets);
     connect(m_start, &QPushButton::clicked, this, &DrillPanel::start);
+    connect(end, &QAction::triggered, this, &DrillPanel::endEarly);
     connect(monitor().health(), &HealthModel::modelReset, this, &DrillPanel::listTargets);
     connect(&monitor(), &CastleMonitor::changed, this, &DrillPanel::showState);
     connect(&workspace->access, &SiteAccess::castleChanged, this, &DrillPanel::forget);
     connect(&workspace->run, &RunController::runStarted, this, &DrillPanel::forget);
     listTargets();
     forget();
+}
+
+QWidget *DrillPanel::newProgressPage(QAction *end)
+{
+    m_events->setFilter([](int) { return false; });
+    m_events->setPlaceholder(tr("No events yet."));
+    m_events->horizontalHeader()->hide();
+    m_events->hideColumn(EventsModel::MessageColumn);
+    QPushButton *button = newButton(u"drillEnd"_s, end);
+    return newFrame(
+        {}, newColumn({newRow({{m_title, 1}, button}, 8, {10, 4, 8, 4}), {m_events, 1}}, 0));
 }
 
 void DrillPanel::begin(Drill::Kind kind, const QString &target)
@@ -122,7 +148,9 @@ void DrillPanel::start()
         kind == Drill::Kind::Dhcp           ? 1min
             : kind == Drill::Kind::LostEtcd ? 3min
                                             : watchable};
-    DrillOrder order {m_drill, {}, m_workspace->session.castle().apps.keys()};
+    m_endEarly = {};
+    DrillOrder order {
+        m_drill, {}, m_workspace->session.castle().apps.keys(), m_endEarly.get_token()};
     for (const ObservedVm &vm : world->ownership.ours) {
         order.vms.append(vm.id);
     }
@@ -132,9 +160,9 @@ void DrillPanel::start()
     std::ranges::transform(
         monitor().health()->troubles(), std::back_inserter(m_troublesBefore), &HealthItem::id);
     m_model->clear(m_drill.duration + 2min);
-    m_report->tell(titleOf(m_drill),
-        {tr("The lab repairs the failure by itself. The report follows when everything is up "
-            "again.")});
+    m_title->setText(titleOf(m_drill));
+    m_events->setFilter([events = monitor().events(), start = monitor().health()->now()](
+                            int row) { return events->at(row).time >= start; });
     const auto tell = m_job.relay<Vitals>([this](const Vitals &sample) { take(sample); });
     m_job.startAt<void>(
         *site,
@@ -147,9 +175,18 @@ void DrillPanel::start()
     showState();
 }
 
+void DrillPanel::endEarly()
+{
+    m_endEarly.request_stop();
+    m_drill.duration
+        = std::min(m_drill.duration, std::chrono::ceil<std::chrono::seconds>(m_model->elapsed()));
+    showState();
+}
+
 void DrillPanel::take(const Vitals &sample)
 {
     m_model->add(sample);
+    showState();
     if (!m_named && monitor().health()->attentionCount() > m_troublesBefore.size()) {
         m_named = m_model->elapsed();
     }
@@ -192,10 +229,21 @@ void DrillPanel::showState()
 {
     const bool canStart = !m_job.isOn() && drillObstacle(*m_workspace).isEmpty()
         && monitor().phase() == CastleMonitor::Phase::Watching && !m_workspace->live.isRunning();
-    if ((!canStart && m_start->hasFocus())
-        || (m_job.isOn() && (m_kind->hasFocus() || m_target->hasFocus()))) {
-        m_report->setFocus();
+    const bool isRepaired = m_endEarly.stop_requested() || m_model->elapsed() >= m_drill.duration;
+    const QString obstacle = !m_job.isOn()  ? tr("No failure drill is running")
+        : m_drill.kind >= Drill::Kind::Dhcp ? tr("This drill cannot be ended early")
+        : isRepaired                        ? tr("The failure is already repaired")
+                                            : QString();
+    turnPage(m_pages, m_job.isOn() ? 1 : 0);
+    const bool isFocusLost = (!canStart && m_start->hasFocus())
+        || (m_job.isOn() && (m_kind->hasFocus() || m_target->hasFocus()));
+    if (isFocusLost) {
+        (m_job.isOn() ? static_cast<QWidget *>(m_events) : m_report)->setFocus();
     }
+    if (m_job.isOn() && isRepaired) {
+        m_title->setText(tr("The failure is repaired. Waiting for everything to be up again…"));
+    }
+    Q_EMIT endObstacleChanged(obstacle);
     m_start->setEnabled(canStart);
     showBar(!m_job.isOn()); // the table needs the room
 }

@@ -6,12 +6,16 @@
 #include "app/run/sidejob.h"
 #include "model/health/drill.h"
 
+class QAction;
 class QComboBox;
+class QLabel;
 class QPushButton;
+class QStackedLayout;
 
 namespace castello {
 
 class DrillModel;
+class LivingTable;
 class RowDetails;
 
 /// Breaks something in the lab, shows what the castle makes of it, and reports at the end.
@@ -19,16 +23,22 @@ class DrillPanel : public LivingPanel
 {
     Q_OBJECT
 public:
-    /// `workspace` must outlive it.
-    explicit DrillPanel(Workspace *workspace, QWidget *parent = nullptr);
+    /// Both must outlive it. `end` is the command that ends a drill early.
+    DrillPanel(Workspace *workspace, QAction *end, QWidget *parent = nullptr);
 
     /// On that host or machine; on the first one where it is none of these. Nothing while another
     /// is on.
     void begin(Drill::Kind kind, const QString &target);
 
+Q_SIGNALS:
+    /// Why no drill can be ended now, translated; empty = one can.
+    void endObstacleChanged(const QString &reason);
+
 private:
+    QWidget *newProgressPage(QAction *end);
     void listTargets();
     void start();
+    void endEarly();
     void take(const Vitals &sample);
     void end(const Result<void> &outcome);
     void forget();
@@ -39,8 +49,12 @@ private:
     QComboBox *m_target;
     QPushButton *m_start;
     DrillModel *m_model;
+    QStackedLayout *m_pages; ///< the report, or the progress of the running drill
+    QLabel *m_title;
+    LivingTable *m_events;
     RowDetails *m_report;
     Drill m_drill;
+    std::stop_source m_endEarly;
     QStringList m_troublesBefore; ///< IDs of health items
     std::optional<std::chrono::milliseconds> m_named;
     QStringList m_diagnosis; ///< the cause and the remedy, for the report

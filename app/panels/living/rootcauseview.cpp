@@ -34,11 +34,6 @@ QString wrappable(QString name)
     return name.replace(u'/', u"/\u200b"_s);
 }
 
-QString reasonOf(const HealthItem &item)
-{
-    return item.reason.isEmpty() ? toText(item.state) : item.reason;
-}
-
 /// One paragraph for each sentence. In “Subject: a, b.” the subject is bold.
 QLayout *newImpact(QString consequence)
 {
@@ -152,7 +147,8 @@ QWidget *RootCauseView::newCard(const RootCause &group)
 {
     const HealthItem &item = group.cause;
     const Tone tone = item.state == HealthState::Failed ? Tone::Error : Tone::Warning;
-    const QString title = u"%1 %2: %3"_s.arg(kindText(item), wrappable(item.name), reasonOf(item));
+    const QString title
+        = u"%1 %2: %3"_s.arg(kindText(item), wrappable(item.name), reasonText(item));
     QString since = (item.isSinceExact ? tr("Since %1") : tr("First seen %1"))
                         .arg(m_monitor->timeText(item.since));
     if (!group.effects.isEmpty()) {
@@ -196,9 +192,7 @@ QLayout *RootCauseView::newEffects(const RootCause &group)
 {
     QBoxLayout *column = newColumn({}, 0);
     QList<HealthItem> effects = group.effects;
-    std::ranges::stable_partition(effects, [](const HealthItem &effect) {
-        return !effect.name.contains(u"-system/"); // the user's own workloads first
-    });
+    std::ranges::stable_partition(effects, isUsersOwn, &HealthItem::name);
     for (const HealthItem &effect : effects.mid(0, kMostEffects)) {
         const QString name
             = effect.kind == HealthKind::Machine || effect.kind == HealthKind::Workload
@@ -213,7 +207,7 @@ QLayout *RootCauseView::newEffects(const RootCause &group)
         column->addWidget(newFrame(u"line"_s,
             newRow({new IconView(14, healthIcon(effect.state)),
                        {newParagraph(wrappable(name), u"title"_s), 1},
-                       newLabel(reasonOf(effect), u"muted"_s),
+                       newLabel(reasonText(effect), u"muted"_s),
                        details},
                 8,
                 {0, 2, 0, 2})));

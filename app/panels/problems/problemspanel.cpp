@@ -95,7 +95,7 @@ ProblemsPanel::ProblemsPanel(Workspace *workspace, QWidget *parent)
     chainTab(m_errors, {m_warnings, m_fixAll, m_view, m_detail, m_reveal, m_connect, m_fix});
 
     connect(m_view, &ProblemsView::fixAsked, this, &ProblemsPanel::fix);
-    connect(m_view, &ProblemsView::revealAsked, this, &ProblemsPanel::reveal);
+    connect(m_view, &ProblemsView::revealAsked, this, &ProblemsPanel::edit);
     connect(m_view, &QWidget::customContextMenuRequested, this, &ProblemsPanel::openMenu);
     connect(m_view->selectionModel(),
         &QItemSelectionModel::currentChanged,
@@ -147,7 +147,7 @@ QWidget *ProblemsPanel::makeDetail()
     m_fix->setObjectName(u"problemFix"_s);
     connect(m_fix, &QPushButton::clicked, this, [this] { fix(m_view->currentIndex()); });
     m_reveal = newButton(u"problemReveal"_s, tr("Show the item"));
-    connect(m_reveal, &QPushButton::clicked, this, [this] { reveal(m_view->currentIndex()); });
+    connect(m_reveal, &QPushButton::clicked, this, [this] { edit(m_view->currentIndex()); });
     auto *row = new QHBoxLayout;
     QFrame *box = newFrame(u"line"_s, row);
     const Theme &theme = *Theme::instance();
@@ -237,6 +237,15 @@ void ProblemsPanel::reveal(const QModelIndex &shown)
     }
 }
 
+void ProblemsPanel::edit(const QModelIndex &shown)
+{
+    if (const Diagnostic *diagnostic = at(shown)) {
+        const QString path = diagnostic->subject;
+        reveal(shown);
+        Q_EMIT fieldWanted(path);
+    }
+}
+
 void ProblemsPanel::showNextProblem()
 {
     if (m_filter->rowCount() == 0) {
@@ -258,7 +267,7 @@ void ProblemsPanel::openMenu(const QPoint &position)
         return;
     }
     QMenu menu(this);
-    menu.addAction(tr("&Show item"), this, [this, index] { reveal(index); });
+    menu.addAction(tr("&Show item"), this, [this, index] { edit(index); });
     if (diagnostic->fix) {
         menu.addAction(diagnostic->fix->name, this, [this, index] { fix(index); });
     }

@@ -38,6 +38,7 @@ public Q_SLOTS:
 
 Q_SIGNALS:
     void connectWanted(); ///< to the provider that a problem is about
+    void fieldWanted(const QString &path); ///< of the selected item
 
 private:
     [[nodiscard]] QWidget *makeBar();
@@ -47,6 +48,7 @@ private:
     void showCounts();
     void fix(const QModelIndex &shown);
     void reveal(const QModelIndex &shown);
+    void edit(const QModelIndex &shown);
     void openMenu(const QPoint &position);
     /// Of a row as it is shown; null when there is none.
     [[nodiscard]] const Diagnostic *at(const QModelIndex &shown) const;

@@ -52,6 +52,9 @@ void addDrillCommands(Workspace *workspace, ActionRegistry *actions, Workbench *
         Text::tr("Lose &etcd and recover"),
         Text::tr("A drill in the simulated lab: every control plane loses its etcd data, which is "
                  "then restored from a snapshot"));
+    QAction *end = actions->add(QStringLiteral("drill.end"), Text::tr("E&nd the drill"));
+    describe(end, Text::tr("Repairs the simulated failure now"));
+    setObstacle(end, DrillPanel::tr("No failure drill is running"));
 }
 
 } // namespace castello

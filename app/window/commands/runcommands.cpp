@@ -197,6 +197,9 @@ void RunCommands::askForConsent(const Plan &plan)
         }
         m_workspace->run.carryOut();
     });
+    if (plan.purpose == Plan::Purpose::Destroy) { // or the canvas keeps saying “to be destroyed”
+        connect(dialog, &QDialog::rejected, &m_workspace->live, &LiveState::outdatePlan);
+    }
     dialog->open();
 }
 

@@ -132,6 +132,8 @@ void SecretCommands::askForSecret(const QString &entry)
     const QLineEdit *value = dialog->addSecretField(u"secretValue"_s,
         form == Form::KeyPair     ? tr("Secret access key")
             : form == Form::Login ? tr("Password")
+            : form == Form::Token ? tr("Token")
+            : form == Form::Url   ? u"URL"_s
                                   : tr("Value"));
     dialog->setCheck([=, this] {
         const NeededSecret secret = describe(name != nullptr ? name->text().trimmed() : entry);
@@ -143,7 +145,7 @@ void SecretCommands::askForSecret(const QString &entry)
         }
         if (!secret.accepts(typed)) {
             return secret.form == Form::Url ? tr("Enter a URL that begins with https://.")
-                : user != nullptr || secret.form == Form::Text
+                : user != nullptr || secret.form == Form::Text || secret.form == Form::Token
                 ? tr("Fill in every field.")
                 : tr("Enter both values, separated by a colon: ID:SECRET.");
         }

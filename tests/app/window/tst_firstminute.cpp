@@ -101,9 +101,8 @@ class TestFirstMinute : public QObject
 
     void awaitReport(const QString &words)
     {
+        QTRY_VERIFY_WITH_TIMEOUT(see(u"drillReport"_s), kLong);
         const auto *report = see<RowDetails>(u"drillReport"_s);
-        QVERIFY(report);
-        QTRY_VERIFY_WITH_TIMEOUT(!report->toPlainText().contains(u"report follows"), kLong);
         CASTELLO_SAYS(report->toPlainText(), words);
         CASTELLO_SAYS(report->toPlainText(), u"End of the failure drill: everything was up");
         awaitHealth();
@@ -205,6 +204,16 @@ private Q_SLOTS:
             items->find(workspace().selection.current())->state, ItemState::Running, kLong);
     }
 
+    void endsADrillEarly()
+    {
+        const QAction *end = m_stage->window->actionRegistry()->action(u"drill.end"_s);
+        QVERIFY(!end->isEnabled());
+        clickLive(u"now.drill.crash"_s);
+        QTest::mouseClick(see(u"drillEnd"_s), Qt::LeftButton);
+        QVERIFY(!end->isEnabled());
+        awaitReport(u"for 0 s of lab time"_s);
+    }
+
     void survivesAFullDisk()
     {
         clickLive(u"now.drill.full-disk"_s);
@@ -227,6 +236,8 @@ private Q_SLOTS:
         m_stage->window->findChild<Workbench *>()->reveal(u"drills"_s);
         awaitReport(u"etcd members: no quorum for"_s);
         QTRY_COMPARE(canvas().attentionCount(), 0);
+        QVERIFY(
+            m_stage->window->findChild<LivingTable *>(u"drillEvents"_s)->model()->rowCount() > 0);
     }
 
     void keepsItsAddresses()
@@ -251,6 +262,16 @@ private Q_SLOTS:
                 &QLabel::text);
         };
         QTRY_VERIFY_WITH_TIMEOUT(isOffered(), kLong);
+    }
+
+    void aCancelledDestroyLeavesNoMarks()
+    {
+        const auto longhorn
+            = [this] { return workspace().live.stateOfService(u"components.longhorn"_s); };
+        click(u"destroyButton"_s);
+        QTRY_COMPARE_WITH_TIMEOUT(longhorn(), ItemState::Leaving, kLong);
+        click(u"consentCancel"_s);
+        QCOMPARE_NE(longhorn(), ItemState::Leaving);
     }
 
     void destroysWithoutTyping()

@@ -89,6 +89,19 @@ private Q_SLOTS:
         QCOMPARE(workbench()->mode(), Workbench::Mode::Design);
     }
 
+    void enterOnAProblemFocusesItsField()
+    {
+        set(u"apps.blog.host"_s, u"not a host"_s);
+        workspace().access.setPlace(Place::Lab);
+        workbench()->goTo(u"problems"_s);
+        auto *list = find("problems")->findChild<QTreeView *>();
+        list->setCurrentIndex(list->model()->index(0, 0));
+        QTest::keyClick(list, Qt::Key_Return);
+        const auto *field = qobject_cast<QLineEdit *>(QApplication::focusWidget());
+        QVERIFY(field);
+        QCOMPARE(field->selectedText(), u"not a host"_s);
+    }
+
     void aRepositoryUrlThatBreaksTheCastleIsRefused()
     {
         Q_EMIT workbench()->fixWanted(SetupFix::EditRepository, u"workloads"_s);

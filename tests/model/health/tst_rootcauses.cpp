@@ -27,6 +27,20 @@ class TestRootCauses : public QObject
 {
     Q_OBJECT
 private Q_SLOTS:
+    void ownReasonsAreWordsAndForeignOnesAreKept()
+    {
+        const auto textOf = [](const QString &reason) {
+            return reasonText({.name = {},
+                .state = HealthState::Failed,
+                .reason = reason,
+                .words = u"1 of 2 ready"_s});
+        };
+        QCOMPARE(textOf(u"HostOffline"_s), u"Host is offline"_s);
+        QCOMPARE(textOf(u"MachineDown"_s), u"1 of 2 ready"_s);
+        QCOMPARE(textOf(u"CrashLoopBackOff"_s), u"CrashLoopBackOff"_s);
+        QCOMPARE(textOf({}), toText(HealthState::Failed));
+    }
+
     void aDeadHostExplainsOnlyWhatDependsOnIt()
     {
         const QList<HealthItem> troubles {

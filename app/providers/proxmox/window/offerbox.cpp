@@ -280,7 +280,7 @@ void OfferBox::tellStorages()
                "have no storage in common. Type the storage names, and see the check below."));
     }
     if (const auto *disks = findStorage(storages, m_disks->currentText())) {
-        lines.append(tr("%1 has %2 free.")
+        lines.append(tr("The disk storage %1 has %2 free.")
                 .arg(disks->name,
                     QLocale().formattedDataSize(
                         disks->availableBytes, 0, QLocale::DataSizeIecFormat)));

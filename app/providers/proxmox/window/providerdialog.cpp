@@ -128,7 +128,7 @@ void ProviderDialog::addFoot()
     auto *buttons = new QDialogButtonBox(this);
     m_import->setObjectName(u"providerImport"_s);
     m_import->setProperty("role", u"primary"_s);
-    m_import->setText(tr("Sa&ve and use this server"));
+    m_import->setText(tr("Use this ser&ver"));
     buttons->addButton(m_import, QDialogButtonBox::ActionRole);
     QPushButton *close = buttons->addButton(tr("Cancel"), QDialogButtonBox::RejectRole);
     close->setAutoDefault(false);
