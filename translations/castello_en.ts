@@ -622,6 +622,10 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
         <source>The cluster is being destroyed, so its machines stop responding.</source>
         <translation type="unfinished"></translation>
     </message>
+    <message>
+        <source>Times are in lab time, which runs faster.</source>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
     <name>castello::ChannelSocket</name>
@@ -3613,6 +3617,10 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
         <source>values differ</source>
         <translation type="unfinished"></translation>
     </message>
+    <message>
+        <source>Apply (Enter)</source>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
     <name>castello::LinkDialog</name>
@@ -3990,10 +3998,6 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
 <context>
     <name>castello::MaintenanceCommands</name>
     <message>
-        <source>Back up now</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>Backs up every Longhorn volume, and waits for the result</source>
         <translation type="unfinished"></translation>
     </message>
@@ -4107,6 +4111,10 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
     </message>
     <message>
         <source>&amp;Adopt the VM</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Back up the volumes now</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -6246,6 +6254,10 @@ Runs after: %2</source>
         <source>Open the set-up checklist</source>
         <translation type="unfinished"></translation>
     </message>
+    <message>
+        <source>Health, backups and drills</source>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
     <name>castello::RunPanel</name>
@@ -6935,10 +6947,6 @@ The key is added to ~/.ssh/known_hosts, and Flux will trust it too.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Flux needs this key to read the workloads repository.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>Secrets are saved in the key store, never in the castle file.</source>
         <translation type="unfinished"></translation>
     </message>
@@ -6974,6 +6982,10 @@ The key is added to ~/.ssh/known_hosts, and Flux will trust it too.</source>
         <source>Reminders, not counted</source>
         <translation type="unfinished"></translation>
     </message>
+    <message>
+        <source>Flux needs this key to access the workloads repository.</source>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
     <name>castello::SetupStatus</name>
@@ -7002,6 +7014,10 @@ The key is added to ~/.ssh/known_hosts, and Flux will trust it too.</source>
             <numerusform>The castle still has %n example value, such as a host name or an e-mail address.</numerusform>
             <numerusform>The castle still has %n example values, such as host names or e-mail addresses.</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>The checks start when the castle is saved.</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -10971,10 +10987,6 @@ The key is added to ~/.ssh/known_hosts, and Flux will trust it too.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>The repository accepts the key %1.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>Add the public key to %1 as a deploy key with write access.</source>
         <translation type="unfinished"></translation>
     </message>
@@ -11924,10 +11936,6 @@ The key is added to ~/.ssh/known_hosts, and Flux will trust it too.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Deploy key</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>Image: %1</source>
         <translation type="unfinished"></translation>
     </message>
@@ -12338,10 +12346,6 @@ The key is added to ~/.ssh/known_hosts, and Flux will trust it too.</source>
     </message>
     <message>
         <source>The VM is running, but Talos does not respond: it is still booting, is hung, or has lost its network connection.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Open the VM&apos;s console; if Talos is hung, restart the VM.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -17273,10 +17277,6 @@ The key is added to ~/.ssh/known_hosts, and Flux will trust it too.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Give the deploy key write access, so that Flux can commit each new version.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>waiting for the AWS load balancer&apos;s target group %1</source>
         <translation type="unfinished"></translation>
     </message>
@@ -19573,10 +19573,6 @@ The key is added to ~/.ssh/known_hosts, and Flux will trust it too.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>%1 is an example. In the settings of %2, enter an image in your own registry account.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>The gateway %1 does not respond, so the scan proves nothing. A deploy works only if this computer can reach the machines in %2. If your network has other addresses, edit them.</source>
         <translation type="unfinished"></translation>
     </message>
@@ -19739,6 +19735,30 @@ The key is added to ~/.ssh/known_hosts, and Flux will trust it too.</source>
     </message>
     <message>
         <source>Repairs the simulated failure now</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Why applications were down: all their pods were on the failed machines. Kubernetes replaces such pods after five minutes, but a pod with a ReadWriteOnce volume waits for its machine.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The key %1 has read and write access.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The key %1 has read access.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>If the machine has just started, wait. Otherwise open the VM&apos;s console; if Talos is hung, restart the VM.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 is an example, which is fine in the lab; use an image in your own registry account before a real deploy</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Back up now</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -20132,6 +20152,10 @@ The key is added to ~/.ssh/known_hosts, and Flux will trust it too.</source>
     </message>
     <message>
         <source>%1 does not look like a Hugo site: it has no hugo.toml or other configuration. These files are written into it if you continue.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The files are in %1. Create the site there with “hugo new site --force .”, then commit and push the folder.</source>
         <translation type="unfinished"></translation>
     </message>
 </context>

@@ -624,6 +624,10 @@ Non invia a nessuno informazioni su di te. Licenza: Apache 2.0.</translation>
         <source>The cluster is being destroyed, so its machines stop responding.</source>
         <translation>Il cluster è in fase di distruzione, quindi le sue macchine smettono di rispondere.</translation>
     </message>
+    <message>
+        <source>Times are in lab time, which runs faster.</source>
+        <translation>I tempi sono quelli del lab, che scorre più veloce.</translation>
+    </message>
 </context>
 <context>
     <name>castello::ChannelSocket</name>
@@ -3617,6 +3621,10 @@ Non invia a nessuno informazioni su di te. Licenza: Apache 2.0.</translation>
         <source>values differ</source>
         <translation>valori diversi</translation>
     </message>
+    <message>
+        <source>Apply (Enter)</source>
+        <translation>Applica (Invio)</translation>
+    </message>
 </context>
 <context>
     <name>castello::LinkDialog</name>
@@ -3994,10 +4002,6 @@ Non invia a nessuno informazioni su di te. Licenza: Apache 2.0.</translation>
 <context>
     <name>castello::MaintenanceCommands</name>
     <message>
-        <source>Back up now</source>
-        <translation>Esegui il backup</translation>
-    </message>
-    <message>
         <source>Backs up every Longhorn volume, and waits for the result</source>
         <translation>Esegue il backup di ogni volume Longhorn e ne attende l&apos;esito</translation>
     </message>
@@ -4112,6 +4116,10 @@ Non invia a nessuno informazioni su di te. Licenza: Apache 2.0.</translation>
     <message>
         <source>&amp;Adopt the VM</source>
         <translation>A&amp;dotta la VM</translation>
+    </message>
+    <message>
+        <source>Back up the volumes now</source>
+        <translation>Esegui ora il backup dei volumi</translation>
     </message>
 </context>
 <context>
@@ -6253,6 +6261,10 @@ Viene eseguito dopo: %2</translation>
         <source>Open the set-up checklist</source>
         <translation>Apri la lista di configurazione</translation>
     </message>
+    <message>
+        <source>Health, backups and drills</source>
+        <translation>Stato, backup ed esercitazioni</translation>
+    </message>
 </context>
 <context>
     <name>castello::RunPanel</name>
@@ -6946,10 +6958,6 @@ La chiave viene aggiunta a ~/.ssh/known_hosts e sarà attendibile anche per Flux
         <translation>Castello fa il push in questi repository. Flux scarica i workload.</translation>
     </message>
     <message>
-        <source>Flux needs this key to read the workloads repository.</source>
-        <translation>Questa chiave serve a Flux per leggere il repository dei workload.</translation>
-    </message>
-    <message>
         <source>Secrets are saved in the key store, never in the castle file.</source>
         <translation>I segreti sono salvati nell&apos;archivio delle chiavi, mai nel file del castello.</translation>
     </message>
@@ -6985,6 +6993,10 @@ La chiave viene aggiunta a ~/.ssh/known_hosts e sarà attendibile anche per Flux
         <source>Reminders, not counted</source>
         <translation>Promemoria, non contati</translation>
     </message>
+    <message>
+        <source>Flux needs this key to access the workloads repository.</source>
+        <translation>Flux usa questa chiave per accedere al repository dei workload.</translation>
+    </message>
 </context>
 <context>
     <name>castello::SetupStatus</name>
@@ -7013,6 +7025,10 @@ La chiave viene aggiunta a ~/.ssh/known_hosts e sarà attendibile anche per Flux
             <numerusform>Il castello ha ancora %n valore di esempio, come un nome host o un indirizzo e-mail.</numerusform>
             <numerusform>Il castello ha ancora %n valori di esempio, come nomi host o indirizzi e-mail.</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>The checks start when the castle is saved.</source>
+        <translation>Le verifiche iniziano quando il castello è salvato.</translation>
     </message>
 </context>
 <context>
@@ -10984,10 +11000,6 @@ La chiave viene aggiunta a ~/.ssh/known_hosts e sarà attendibile anche per Flux
         <translation>%1 non contiene una chiave privata. Elimina il file e crea di nuovo la chiave.</translation>
     </message>
     <message>
-        <source>The repository accepts the key %1.</source>
-        <translation>Il repository accetta la chiave %1.</translation>
-    </message>
-    <message>
         <source>Add the public key to %1 as a deploy key with write access.</source>
         <translation>Aggiungi la chiave pubblica a %1 come chiave di deploy con accesso in scrittura.</translation>
     </message>
@@ -11937,10 +11949,6 @@ La chiave viene aggiunta a ~/.ssh/known_hosts e sarà attendibile anche per Flux
         <translation>Inoltra le porte 80 e 443 a %1.</translation>
     </message>
     <message>
-        <source>Deploy key</source>
-        <translation>Chiave di deploy</translation>
-    </message>
-    <message>
         <source>Image: %1</source>
         <translation>Immagine: %1</translation>
     </message>
@@ -12352,10 +12360,6 @@ La chiave viene aggiunta a ~/.ssh/known_hosts e sarà attendibile anche per Flux
     <message>
         <source>The VM is running, but Talos does not respond: it is still booting, is hung, or has lost its network connection.</source>
         <translation>La VM è in esecuzione, ma Talos non risponde: si sta ancora avviando, è bloccato o ha perso la connessione di rete.</translation>
-    </message>
-    <message>
-        <source>Open the VM&apos;s console; if Talos is hung, restart the VM.</source>
-        <translation>Apri la console della VM; se Talos è bloccato, riavvia la VM.</translation>
     </message>
     <message>
         <source>The kubelet cannot reach the Kubernetes API, or the pod network is not up.</source>
@@ -17287,10 +17291,6 @@ La chiave viene aggiunta a ~/.ssh/known_hosts e sarà attendibile anche per Flux
         <translation>il repository %1 contiene già dei file e la cartella %2 non ne è un clone; clona il repository e sposta i file del castello nel clone</translation>
     </message>
     <message>
-        <source>Give the deploy key write access, so that Flux can commit each new version.</source>
-        <translation>Concedi alla chiave di deploy l&apos;accesso in scrittura, così Flux può fare il commit di ogni nuova versione.</translation>
-    </message>
-    <message>
         <source>waiting for the AWS load balancer&apos;s target group %1</source>
         <translation>in attesa del target group %1 del load balancer AWS</translation>
     </message>
@@ -19587,10 +19587,6 @@ La chiave viene aggiunta a ~/.ssh/known_hosts e sarà attendibile anche per Flux
         <translation>Token di accesso con permesso di push su %1</translation>
     </message>
     <message>
-        <source>%1 is an example. In the settings of %2, enter an image in your own registry account.</source>
-        <translation>%1 è un esempio. Nelle impostazioni di %2, inserisci un&apos;immagine del tuo account del registry.</translation>
-    </message>
-    <message>
         <source>The gateway %1 does not respond, so the scan proves nothing. A deploy works only if this computer can reach the machines in %2. If your network has other addresses, edit them.</source>
         <translation>Il gateway %1 non risponde, quindi la scansione non prova nulla. Il deploy funziona solo se questo computer raggiunge le macchine in %2. Se la tua rete ha altri indirizzi, modificali.</translation>
     </message>
@@ -19754,6 +19750,30 @@ La chiave viene aggiunta a ~/.ssh/known_hosts e sarà attendibile anche per Flux
     <message>
         <source>Repairs the simulated failure now</source>
         <translation>Ripara subito il guasto simulato</translation>
+    </message>
+    <message>
+        <source>Why applications were down: all their pods were on the failed machines. Kubernetes replaces such pods after five minutes, but a pod with a ReadWriteOnce volume waits for its machine.</source>
+        <translation>Perché le applicazioni erano ferme: tutti i loro pod erano sulle macchine guaste. Kubernetes sostituisce questi pod dopo cinque minuti, ma un pod con un volume ReadWriteOnce attende la sua macchina.</translation>
+    </message>
+    <message>
+        <source>The key %1 has read and write access.</source>
+        <translation>La chiave %1 ha accesso in lettura e scrittura.</translation>
+    </message>
+    <message>
+        <source>The key %1 has read access.</source>
+        <translation>La chiave %1 ha accesso in lettura.</translation>
+    </message>
+    <message>
+        <source>If the machine has just started, wait. Otherwise open the VM&apos;s console; if Talos is hung, restart the VM.</source>
+        <translation>Se la macchina è appena partita, attendi. Altrimenti apri la console della VM; se Talos è bloccato, riavvia la VM.</translation>
+    </message>
+    <message>
+        <source>%1 is an example, which is fine in the lab; use an image in your own registry account before a real deploy</source>
+        <translation>%1 è un esempio, che nel lab va bene; prima di un deploy reale usa un&apos;immagine del tuo account nel registry</translation>
+    </message>
+    <message>
+        <source>Back up now</source>
+        <translation>Esegui il backup</translation>
     </message>
 </context>
 <context>
@@ -20147,6 +20167,10 @@ La chiave viene aggiunta a ~/.ssh/known_hosts e sarà attendibile anche per Flux
     <message>
         <source>%1 does not look like a Hugo site: it has no hugo.toml or other configuration. These files are written into it if you continue.</source>
         <translation>%1 non sembra un sito Hugo: non contiene hugo.toml né un&apos;altra configurazione. Se continui, questi file vengono scritti lì.</translation>
+    </message>
+    <message>
+        <source>The files are in %1. Create the site there with “hugo new site --force .”, then commit and push the folder.</source>
+        <translation>I file sono in %1. Crea lì il sito con “hugo new site --force .”, poi fai commit e push della cartella.</translation>
     </message>
 </context>
 <context>

@@ -118,6 +118,9 @@ void SetupStatus::check(bool isRequested)
             });
     } else if (isWanted && !m_session->path().isEmpty()) {
         fail(site.error());
+    } else if (isWanted) {
+        m_checks[SetupTopic::Provider].rows
+            = {{{}, SetupState::Unchecked, tr("The checks start when the castle is saved.")}};
     }
     Q_EMIT changed();
 }

@@ -148,12 +148,22 @@ void MessageArea::floatOver(QWidget *area, const QMargins &besides)
     if (m_area != nullptr) {
         m_area->removeEventFilter(this);
     }
+    if (std::exchange(m_isDocked, false) && m_area != nullptr) {
+        m_area->setContentsMargins({});
+    }
     m_area = area;
     area->parentWidget()->installEventFilter(this); // the area moves with it
     m_besides = besides;
     area->installEventFilter(this);
     place();
     show();
+}
+
+void MessageArea::dockIn(QWidget *area)
+{
+    floatOver(area);
+    m_isDocked = true;
+    place();
 }
 
 void MessageArea::place()
@@ -169,6 +179,9 @@ void MessageArea::place()
         margin + m_besides.left(), m_area->height() - margin - m_besides.bottom() - height);
     setGeometry({m_area->mapTo(parentWidget(), corner), QSize(width, height)});
     raise();
+    if (m_isDocked) {
+        m_area->setContentsMargins(0, 0, 0, height > 0 ? height + 2 * margin : 0);
+    }
 }
 
 /// Its messages have changed.

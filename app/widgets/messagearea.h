@@ -52,6 +52,8 @@ public:
     /// From now on they lie along the lower edge of `area`, which is below the same parent, and
     /// leave the margins `besides` free.
     void floatOver(QWidget *area, const QMargins &besides = {});
+    /// The same, but the content of `area` shrinks so that nothing is covered.
+    void dockIn(QWidget *area);
 
 protected:
     bool event(QEvent *event) override;
@@ -64,6 +66,7 @@ private:
     QMap<QString, MessageAction> m_remedies;
     QPointer<QWidget> m_area;
     QMargins m_besides;
+    bool m_isDocked = false;
 };
 
 } // namespace castello

@@ -301,6 +301,8 @@ void MainWindow::placeMessages()
 {
     if (m_pages->currentWidget() != m_workbench) {
         m_messages->floatOver(m_welcome);
+    } else if (m_workbench->mode() == Workbench::Mode::Setup) {
+        m_messages->dockIn(m_workbench->center());
     } else if (m_workbench->mode() == Workbench::Mode::Code) {
         m_messages->floatOver(m_workbench->center(), kCodeControls);
     } else {
@@ -343,10 +345,9 @@ void MainWindow::showProviders(const QString &key, const ProviderUi &ui)
         m_messages->post({u"connectedMessage"_s,
             Message::Kind::Success,
             tr("The server is added. The checklist shows what else a real deploy needs."),
-            {{u"showSetup"_s,
-                tr("Open the set-up checklist"),
-                [checklist] { checklist->trigger(); }}},
-            true});
+            {{u"showSetup"_s, tr("Open the set-up checklist"), [checklist] {
+                  checklist->trigger();
+              }}}});
     });
     dialog->open();
 }

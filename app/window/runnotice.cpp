@@ -68,6 +68,9 @@ void RunNotice::tell(const RunReport &report)
         actions.prepend({u"saveKubeconfig"_s, tr("Save the &kubeconfig…"), [this] {
                              Q_EMIT commandWanted(u"castle.kubeconfig"_s);
                          }});
+        actions.prepend({u"showOperate"_s, tr("Health, backups and drills"), [this] {
+                             Q_EMIT panelWanted(u"health"_s);
+                         }});
     }
     if (m_run->hasUnfinishedRun() && m_run->isReportOfOpenCastle()) {
         const bool hasFailed = report.kind == RunReport::Kind::Failed;

@@ -57,7 +57,10 @@ Workbench::Workbench(Workspace *workspace, ActionRegistry *actions, QWidget *par
 
     connect(&workspace->selection, &Selection::revealRequested, this, [this] {
         if (m_mode == Mode::Setup) { // which hides the canvas
+            const bool hadActivity = m_hasActivity; // such as the list of problems
             setMode(Mode::Design);
+            m_hasActivity = hadActivity;
+            arrange();
         }
     });
     connect(&workspace->access, &SiteAccess::placeChanged, this, [this] {
@@ -270,7 +273,7 @@ void Workbench::goTo(const QString &id)
 {
     reveal(id);
     if (id == u"canvas") {
-        m_canvas->setFocus(Qt::ShortcutFocusReason);
+        m_canvas->focusDiagram();
     } else {
         focusInto(id == u"text" ? m_pages->findChild<QWidget *>(id) : m_panels.value(id));
     }

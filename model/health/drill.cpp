@@ -41,6 +41,9 @@ QString courseOf(const QList<Vitals> &samples, qsizetype which)
                   ? Text::tr("the application stayed available")
                   : Text::tr("the application was unavailable for %1").arg(durationText(down)))
         : QString();
+    if (lowest.kind == Gauge::Kind::Application && !lowest.isServing() && down == reduced) {
+        return verdict + u'.';
+    }
     return verdict.isEmpty() ? low : verdict + u"; "_s + low;
 }
 
@@ -145,6 +148,15 @@ QStringList drillReport(const Drill &drill,
     }
     for (qsizetype which = 0; which < samples.first().gauges.size(); ++which) {
         lines << samples.first().gauges.at(which).title() + u": "_s + courseOf(samples, which);
+    }
+    const auto hasOutage = [](const Vitals &sample) {
+        return std::ranges::any_of(sample.gauges,
+            [](const Gauge &it) { return it.kind == Gauge::Kind::Application && !it.isServing(); });
+    };
+    if (drill.kind <= Drill::Kind::Crash && std::ranges::any_of(samples, hasOutage)) {
+        lines << Text::tr("Why applications were down: all their pods were on the failed machines. "
+                          "Kubernetes replaces such pods after five minutes, but a pod with a "
+                          "ReadWriteOnce volume waits for its machine.");
     }
     lines << (named
             ? Text::tr("Health check: reported the simulated failure after %1.")

@@ -148,7 +148,8 @@ bool findFailure(const ObservedCastle &seen, const InspectedMachine &machine, He
                       : Text::tr("The VM is running, but Talos does not respond: it is still "
                                  "booting, is hung, or has lost its network connection."),
                 isUnseen ? Text::tr("Fix the problem reported for the provider first.")
-                         : Text::tr("Open the VM's console; if Talos is hung, restart the VM.")});
+                         : Text::tr("If the machine has just started, wait. Otherwise open the "
+                                    "VM's console; if Talos is hung, restart the VM.")});
     } else if (!object.isEmpty() && !ready.isTrue()) {
         const auto kubelet = std::ranges::find(machine.services, u"kubelet"_s, &TalosService::id);
         const auto trouble = kubelet == machine.services.cend() ? std::nullopt : kubelet->trouble();

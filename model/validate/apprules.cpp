@@ -300,6 +300,14 @@ void checkApps(const Castle &castle, Findings &findings)
     for (const auto &[name, app] : castle.apps.asKeyValueRange()) {
         checkName(castle, name, findings);
         checkImage(name, app.image, app.follow, findings);
+        if (app.image.startsWith(u"ghcr.io/you/")) {
+            findings.placeholder(castle,
+                "app-image",
+                {u"apps"_s, name, u"image"_s},
+                Text::tr("%1 is an example, which is fine in the lab; use an image in your own "
+                         "registry account before a real deploy")
+                    .arg(app.image));
+        }
         checkFollow(castle, name, findings);
         checkPort(name, app, findings);
         checkImageLogin(castle, name, findings);

@@ -122,6 +122,14 @@ void CanvasView::find()
 }
 
 /// Widgets take Tab for themselves before the picture hears of it.
+void CanvasView::focusDiagram()
+{
+    setFocus(Qt::ShortcutFocusReason);
+    if (QQuickItem *diagram = m_quick->rootObject()) {
+        diagram->forceActiveFocus();
+    }
+}
+
 bool CanvasView::eventFilter(QObject *watched, QEvent *event)
 {
     if (watched == m_quick && event->type() == QEvent::NativeGesture) { // QML does not get these

@@ -29,6 +29,8 @@ public:
     {
         m_livingCommands = std::move(commands);
     }
+    /// Focuses the diagram itself, and not the last of its buttons that had the focus.
+    void focusDiagram();
 
 public Q_SLOTS:
     /// Something from the palette is over the canvas, or beside it; `global` is the pointer.

@@ -128,7 +128,8 @@ void InspectorPanel::focusRow(FieldRow *row)
     m_fold->setChecked(m_fold->isChecked() || m_advancedBox->isAncestorOf(row));
     row->input()->setFocus(Qt::ShortcutFocusReason);
     if (auto *line = qobject_cast<QLineEdit *>(row->input())) {
-        line->selectAll();
+        const int length = int(line->text().size());
+        line->setSelection(length, -length); // backwards, so that the start stays in view
     }
 }
 
@@ -340,6 +341,10 @@ void InspectorPanel::buildForm()
     const QString focused = focus && m_scroll->isAncestorOf(focus) && focus->hasFocus()
         ? focus->objectName()
         : QString();
+    if (!focused.isEmpty()
+        && (m_formBox->isAncestorOf(focus) || m_advancedBox->isAncestorOf(focus))) {
+        m_tabs->findChild<QTabBar *>()->setFocus(); // or Remove gets the focus, and the next Enter
+    }
     for (QWidget *part : m_formBox->findChildren<QWidget *>(Qt::FindDirectChildrenOnly)
             + m_advancedBox->findChildren<QWidget *>(Qt::FindDirectChildrenOnly)) {
         part->hide();

@@ -24,12 +24,12 @@ QWidget *newBackupCard(Workspace *workspace, QAction *backUp, QAction *restore)
     age->setObjectName(u"backupAge"_s);
     QLabel *note = newParagraph({}, u"note"_s);
     note->setObjectName(u"backupNote"_s);
+    QPushButton *now = newButton(u"backUpNow"_s, backUp);
+    now->setText(Text::tr("Back up now"));
     QFrame *card = newFrame(u"tile"_s,
         newColumn({newRow({mark, {age, 1}}),
                       note,
-                      newRow({newButton(u"backUpNow"_s, backUp),
-                          newButton(u"restoreBackup"_s, restore),
-                          nullptr})},
+                      newRow({now, newButton(u"restoreBackup"_s, restore), nullptr})},
             8,
             {14, 10, 14, 10}));
     const auto refresh = [workspace, mark, age, note] {

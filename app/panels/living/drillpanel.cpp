@@ -12,6 +12,7 @@
 #include "model/health/rootcauses.h"
 
 #include <QAccessible>
+#include <QApplication>
 #include <QBoxLayout>
 #include <QComboBox>
 #include <QHeaderView>
@@ -44,13 +45,14 @@ DrillPanel::DrillPanel(Workspace *workspace, QAction *end, QWidget *parent)
     , m_kind(new QComboBox)
     , m_target(new QComboBox)
     , m_start(new QPushButton(tr("Start the failure drill")))
+    , m_end(newButton(u"drillEnd"_s, end))
     , m_model(new DrillModel(this))
     , m_pages(new QStackedLayout)
     , m_title(newParagraph({}, u"title"_s))
     , m_events(new LivingTable(u"drillEvents"_s,
           tr("Events during the drill"),
           monitor().events(),
-          {u"Wed 00:00:00 MM"_s, u"controlplane-1/kubelet"_s, QString(), u"Message"_s}))
+          {u"Wed 00:00:00 MM"_s, QString(), u"NodeNotReady"_s, u"Message"_s}))
     , m_report(new RowDetails(u"drillReport"_s, tr("Report of the failure drill")))
     , m_job(&workspace->run)
 {
@@ -79,8 +81,9 @@ DrillPanel::DrillPanel(Workspace *workspace, QAction *end, QWidget *parent)
     halves->addWidget(newFrame({}, m_pages));
     halves->setSizes({5000, 5000});
     m_pages->addWidget(m_report);
-    m_pages->addWidget(newProgressPage(end));
+    m_pages->addWidget(newProgressPage());
     fill({m_kind, m_target, m_start}, {halves});
+    chainTab(m_start, {table, m_report, m_end, m_events});
     setSpokenLabel(m_kind, tr("Failure drill"));
     setSpokenLabel(m_target, tr("Host or machine"));
 
@@ -95,15 +98,14 @@ DrillPanel::DrillPanel(Workspace *workspace, QAction *end, QWidget *parent)
     forget();
 }
 
-QWidget *DrillPanel::newProgressPage(QAction *end)
+QWidget *DrillPanel::newProgressPage()
 {
     m_events->setFilter([](int) { return false; });
     m_events->setPlaceholder(tr("No events yet."));
     m_events->horizontalHeader()->hide();
     m_events->hideColumn(EventsModel::MessageColumn);
-    QPushButton *button = newButton(u"drillEnd"_s, end);
     return newFrame(
-        {}, newColumn({newRow({{m_title, 1}, button}, 8, {10, 4, 8, 4}), {m_events, 1}}, 0));
+        {}, newColumn({newRow({{m_title, 1}, m_end}, 8, {10, 4, 8, 4}), {m_events, 1}}, 0));
 }
 
 void DrillPanel::begin(Drill::Kind kind, const QString &target)
@@ -234,16 +236,22 @@ void DrillPanel::showState()
         : m_drill.kind >= Drill::Kind::Dhcp ? tr("This drill cannot be ended early")
         : isRepaired                        ? tr("The failure is already repaired")
                                             : QString();
+    const bool hadFocus = isAncestorOf(QApplication::focusWidget());
+    const bool isStarting = m_job.isOn() && m_pages->currentIndex() == 0;
     turnPage(m_pages, m_job.isOn() ? 1 : 0);
-    const bool isFocusLost = (!canStart && m_start->hasFocus())
-        || (m_job.isOn() && (m_kind->hasFocus() || m_target->hasFocus()));
-    if (isFocusLost) {
-        (m_job.isOn() ? static_cast<QWidget *>(m_events) : m_report)->setFocus();
+    if (m_end->hasFocus() && !obstacle.isEmpty()) {
+        m_events->setFocus();
+    }
+    Q_EMIT endObstacleChanged(obstacle);
+    if (isStarting && hadFocus) {
+        (m_end->isEnabled() ? static_cast<QWidget *>(m_end) : m_events)
+            ->setFocus(Qt::TabFocusReason);
+    } else if (!canStart && m_start->hasFocus()) {
+        m_report->setFocus();
     }
     if (m_job.isOn() && isRepaired) {
         m_title->setText(tr("The failure is repaired. Waiting for everything to be up again…"));
     }
-    Q_EMIT endObstacleChanged(obstacle);
     m_start->setEnabled(canStart);
     showBar(!m_job.isOn()); // the table needs the room
 }

@@ -35,7 +35,7 @@ Q_SIGNALS:
     void endObstacleChanged(const QString &reason);
 
 private:
-    QWidget *newProgressPage(QAction *end);
+    QWidget *newProgressPage();
     void listTargets();
     void start();
     void endEarly();
@@ -48,6 +48,7 @@ private:
     QComboBox *m_kind;
     QComboBox *m_target;
     QPushButton *m_start;
+    QPushButton *m_end;
     DrillModel *m_model;
     QStackedLayout *m_pages; ///< the report, or the progress of the running drill
     QLabel *m_title;

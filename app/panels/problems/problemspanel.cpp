@@ -95,7 +95,7 @@ ProblemsPanel::ProblemsPanel(Workspace *workspace, QWidget *parent)
     chainTab(m_errors, {m_warnings, m_fixAll, m_view, m_detail, m_reveal, m_connect, m_fix});
 
     connect(m_view, &ProblemsView::fixAsked, this, &ProblemsPanel::fix);
-    connect(m_view, &ProblemsView::revealAsked, this, &ProblemsPanel::edit);
+    connect(m_view, &ProblemsView::revealAsked, this, &ProblemsPanel::reveal);
     connect(m_view, &QWidget::customContextMenuRequested, this, &ProblemsPanel::openMenu);
     connect(m_view->selectionModel(),
         &QItemSelectionModel::currentChanged,
@@ -147,7 +147,7 @@ QWidget *ProblemsPanel::makeDetail()
     m_fix->setObjectName(u"problemFix"_s);
     connect(m_fix, &QPushButton::clicked, this, [this] { fix(m_view->currentIndex()); });
     m_reveal = newButton(u"problemReveal"_s, tr("Show the item"));
-    connect(m_reveal, &QPushButton::clicked, this, [this] { edit(m_view->currentIndex()); });
+    connect(m_reveal, &QPushButton::clicked, this, [this] { reveal(m_view->currentIndex()); });
     auto *row = new QHBoxLayout;
     QFrame *box = newFrame(u"line"_s, row);
     const Theme &theme = *Theme::instance();
@@ -233,16 +233,9 @@ void ProblemsPanel::fixAll()
 void ProblemsPanel::reveal(const QModelIndex &shown)
 {
     if (const Diagnostic *diagnostic = at(shown)) {
-        m_workspace->selection.reveal(itemOf(diagnostic->subject));
-    }
-}
-
-void ProblemsPanel::edit(const QModelIndex &shown)
-{
-    if (const Diagnostic *diagnostic = at(shown)) {
-        const QString path = diagnostic->subject;
-        reveal(shown);
-        Q_EMIT fieldWanted(path);
+        m_revealed = diagnostic->subject;
+        m_workspace->selection.reveal(itemOf(*m_revealed));
+        Q_EMIT fieldWanted(*m_revealed);
     }
 }
 
@@ -251,10 +244,11 @@ void ProblemsPanel::showNextProblem()
     if (m_filter->rowCount() == 0) {
         return;
     }
-    // A list that gets the keyboard makes its first row the current one, but selects nothing.
+    // When a problem has been fixed, the next one takes its row, and must not be skipped.
     const QModelIndex here = m_view->currentIndex();
-    const int current = m_view->selectionModel()->isSelected(here) ? here.row() : -1;
-    const QModelIndex next = m_filter->index((current + 1) % m_filter->rowCount(), 0);
+    const bool wasShown = at(here) != nullptr && at(here)->subject == m_revealed;
+    const int row = std::max(here.row(), 0) + (wasShown ? 1 : 0);
+    const QModelIndex next = m_filter->index(row % m_filter->rowCount(), 0);
     m_view->setCurrentIndex(next);
     reveal(next);
 }
@@ -267,7 +261,7 @@ void ProblemsPanel::openMenu(const QPoint &position)
         return;
     }
     QMenu menu(this);
-    menu.addAction(tr("&Show item"), this, [this, index] { edit(index); });
+    menu.addAction(tr("&Show item"), this, [this, index] { reveal(index); });
     if (diagnostic->fix) {
         menu.addAction(diagnostic->fix->name, this, [this, index] { fix(index); });
     }

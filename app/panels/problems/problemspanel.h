@@ -48,7 +48,6 @@ private:
     void showCounts();
     void fix(const QModelIndex &shown);
     void reveal(const QModelIndex &shown);
-    void edit(const QModelIndex &shown);
     void openMenu(const QPoint &position);
     /// Of a row as it is shown; null when there is none.
     [[nodiscard]] const Diagnostic *at(const QModelIndex &shown) const;
@@ -57,6 +56,7 @@ private:
     ProblemsModel *m_model;
     ProblemsFilter *m_filter;
     ProblemsView *m_view;
+    std::optional<QString> m_revealed; ///< the subject of the problem that was shown last
     QToolButton *m_errors = nullptr;
     QToolButton *m_warnings = nullptr;
     QPushButton *m_fixAll = nullptr;

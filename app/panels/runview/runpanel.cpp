@@ -252,15 +252,10 @@ void RunPanel::showProgress()
     const auto now = m_model->now();
     const bool isOn = m_workspace->live.isRunning();
     const auto left = progress.remaining(now);
-    const double whole = double((now + left).count());
     const int count = int(progress.steps().size());
     const bool isDone = count > 0 && progress.doneCount() == count;
     const bool isPaused = m_workspace->run.isPaused();
-    if (!isPaused) { // nobody knows how long that lasts
-        m_bar->setValue(isOn && !isDone && whole > 0
-                ? int(double(now.count()) / whole * kBarSteps)
-                : kBarSteps * progress.doneCount() / std::max(count, 1));
-    }
+    m_bar->setValue(kBarSteps * progress.doneCount() / std::max(count, 1));
     const QString steps = tr("%1 of %n step(s)", nullptr, count).arg(progress.doneCount());
     // In the lab, the time that the user waits comes first.
     const double factor = std::max(m_workspace->access.clockFactor(), 1.0);

@@ -65,7 +65,7 @@ TopicLook topicLook(SetupTopic topic)
         return {u"deployKey"_s,
             u"flux"_s,
             SetupPage::tr("Deploy key"),
-            SetupPage::tr("Flux needs this key to read the workloads repository.")};
+            SetupPage::tr("Flux needs this key to access the workloads repository.")};
     case SetupTopic::Publishing:
         return {u"publishing"_s,
             u"page"_s,
@@ -167,7 +167,7 @@ SetupPage::SetupPage(SetupStatus *status)
     QFrame *column = newFrame({}, newColumn({newRow({back, nullptr}), head, m_cards, nullptr}, 4));
     column->setMaximumWidth(1200);
     setLayout(newColumn({newScrollArea(
-        newFrame(u"ground"_s, newRow({nullptr, {column, 100}, nullptr}, 0, {16, 10, 16, 56})))}));
+        newFrame(u"ground"_s, newRow({nullptr, {column, 100}, nullptr}, 0, {16, 10, 16, 16})))}));
     connect(back, &QPushButton::clicked, this, &SetupPage::backWanted);
     connect(m_again, &QPushButton::clicked, status, &SetupStatus::checkAgain);
     connect(status, &SetupStatus::changed, this, &SetupPage::refresh);
@@ -183,6 +183,15 @@ void SetupPage::hideEvent(QHideEvent *event)
 {
     QWidget::hideEvent(event);
     m_status->setWatched(false);
+}
+
+/// A message takes room from the page.
+void SetupPage::resizeEvent(QResizeEvent *event)
+{
+    QWidget::resizeEvent(event);
+    if (QWidget *focus = window()->focusWidget(); isAncestorOf(focus)) {
+        findChild<QScrollArea *>()->ensureWidgetVisible(focus);
+    }
 }
 
 void SetupPage::refresh()
@@ -202,7 +211,11 @@ void SetupPage::refresh()
         m_isFocusParked = true;
     }
     clearLayout(m_cards);
-    const auto next = std::ranges::find_if_not(checks, &SetupCheck::isReady);
+    // Go on from the current step, although its edit has made “Save” the first open step again.
+    auto next = std::ranges::find_if(checks, [this](const SetupCheck &it) {
+        return it.topic >= m_currentTopic && it.isStep() && !it.isReady();
+    });
+    next = next != checks.cend() ? next : std::ranges::find_if_not(checks, &SetupCheck::isReady);
     QWidget *nextButton = nullptr;
     for (auto check = checks.cbegin(); check != checks.cend(); ++check) {
         QWidget *card = newCard(*check, check == next);
@@ -279,7 +292,8 @@ QLayout *SetupPage::newFixes(SetupTopic topic, const SetupRow &row, bool isNext)
                 std::exchange(isNext, false) ? u"primary"_s : QString());
         button->setAccessibleDescription(row.text);
         button->setMinimumWidth(std::max(150, button->sizeHint().width()));
-        connect(button, &QPushButton::clicked, this, [this, fix, argument = row.argument] {
+        connect(button, &QPushButton::clicked, this, [this, topic, fix, argument = row.argument] {
+            m_currentTopic = topic;
             Q_EMIT fixWanted(fix, argument);
         });
         buttons->addWidget(button);

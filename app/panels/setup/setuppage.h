@@ -32,6 +32,7 @@ Q_SIGNALS:
 protected:
     void showEvent(QShowEvent *event) override;
     void hideEvent(QHideEvent *event) override;
+    void resizeEvent(QResizeEvent *event) override;
 
 private:
     void refresh();
@@ -45,6 +46,7 @@ private:
     QPushButton *m_again;
     QBoxLayout *m_cards;
     QList<SetupCheck> m_shown;
+    SetupTopic m_currentTopic = SetupTopic::CastleFile; ///< whose button was pressed last
     bool m_isFocusParked = false; ///< on m_again, until the next step has a button
 };
 

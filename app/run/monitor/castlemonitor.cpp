@@ -207,6 +207,9 @@ void CastleMonitor::take(const HealthNews &news)
     }
     m_isRefused = news.isRefused;
     m_summary = news.summary;
+    if (m_run->access().clockFactor() > 1 && m_health.attentionCount() == 0) {
+        m_summary += u' ' + tr("Times are in lab time, which runs faster.");
+    }
     if (news.recordsTrouble) {
         m_summary += u' ' + news.recordsTrouble->toString();
     }

@@ -21,7 +21,9 @@ bool isDrastic(const QAction *action)
         = QStringLiteral("edit.undo edit.redo edit.delete edit.countDown run.destroy run.resetLab "
                          "flux.suspend cluster.restart cluster.drain")
               .split(u' ');
-    return ids.contains(action->objectName()) || action->objectName().startsWith(u"drill.");
+    const QString id = action->objectName();
+    const bool endsDrill = id == u"drill.end" && action->isEnabled();
+    return ids.contains(id) || (id.startsWith(u"drill.") && !endsDrill);
 }
 
 constexpr int kNotMeant = -1; ///< a score

@@ -10,6 +10,8 @@
 #include "model/base/text.h"
 #include "qml/canvas/models/paletteentries.h"
 
+#include <QPushButton>
+
 namespace castello {
 
 using namespace Qt::StringLiterals;
@@ -46,6 +48,10 @@ QList<QAction *> findablesOf(
                     workbench->goTo(u"canvas"_s);
                 });
         }
+    }
+    if (auto *maximise = workbench->findChild<QPushButton *>(u"maximiseMonitors"_s);
+        maximise->isVisible()) {
+        add(maximise->text(), [maximise] { maximise->toggle(); });
     }
     add(Text::tr("Edit the versions, to upgrade Talos or Kubernetes"), [=] {
         workspace->selection.select({});

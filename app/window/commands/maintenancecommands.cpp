@@ -128,7 +128,7 @@ MaintenanceCommands::MaintenanceCommands(const Context &context)
     : JobCommands(context, u"maintenanceMessage"_s)
 {
     QAction *backUp = addAtSite(u"cluster.backup"_s,
-        tr("Back up now"),
+        tr("Back up the volumes now"),
         tr("Backs up every Longhorn volume, and waits for the result"),
         [this](const SiteRequest &site) {
             change(tr("Backing up the volumes…"), std::bind_front(backUpVolumes, site));

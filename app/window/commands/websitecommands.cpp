@@ -165,8 +165,11 @@ void WebsiteCommands::review(const QString &app, const QString &folder)
     show(choice->currentIndex());
     connect(choice, &QComboBox::currentIndexChanged, view, show);
     dialog->setCheck([folder, changes] { return writeSiteFiles(folder, changes); });
-    connect(dialog, &QDialog::accepted, this, [this, shown] {
-        succeed(tr("The files are in %1. Commit and push them to publish the site.").arg(shown));
+    connect(dialog, &QDialog::accepted, this, [this, shown, isSite] {
+        succeed((isSite ? tr("The files are in %1. Commit and push them to publish the site.")
+                        : tr("The files are in %1. Create the site there with “hugo new site "
+                             "--force .”, then commit and push the folder."))
+                .arg(shown));
     });
     dialog->open();
 }

@@ -47,16 +47,15 @@ QJsonArray gaugesOf(
             std::ranges::count_if(holders, [&up](const QString &it) { return up.contains(it); }),
             holders.size());
     }
+    const auto countPods = [&](const QString &space, const QString &app) {
+        return std::ranges::count_if(cluster.kubernetes.pods(), [&](const Pod &pod) {
+            return pod.space == space && pod.app == app && pod.isReady
+                && up.contains(pod.kubernetesNode);
+        });
+    };
     const auto addApplication
         = [&](const QString &name, const QString &space, const QString &app, int wanted) {
-              const auto answers = [&](const Pod &pod) {
-                  return pod.space == space && pod.app == app && pod.isReady
-                      && up.contains(pod.kubernetesNode);
-              };
-              gauges << gaugeJson(u"application"_s,
-                  std::ranges::count_if(cluster.kubernetes.pods(), answers),
-                  wanted,
-                  name);
+              gauges << gaugeJson(u"application"_s, countPods(space, app), wanted, name);
           };
     for (const QJsonValue space : spaces) {
         for (const QJsonObject &it :
@@ -66,6 +65,12 @@ QJsonArray gaugesOf(
         }
     }
     addApplication(u"CoreDNS"_s, u"kube-system"_s, u"kube-dns"_s, 2);
+    const QString flux = u"flux-system"_s;
+    if (cluster.objects.find({u"apps/v1"_s, u"Deployment"_s, flux, u"source-controller"_s})) {
+        const bool applies = countPods(flux, u"source-controller"_s) > 0
+            && countPods(flux, u"kustomize-controller"_s) > 0;
+        gauges << gaugeJson(u"application"_s, applies ? 1 : 0, 1, u"Flux"_s);
+    }
     return gauges;
 }
 

@@ -89,7 +89,8 @@ Async<SetupRow> deployKeyRow(SitePointer site, std::stop_token stop)
     if (access) {
         row.state = SetupState::Ready;
         row.text
-            = Text::tr("The repository accepts the key %1.")
+            = (writes ? Text::tr("The key %1 has read and write access.")
+                      : Text::tr("The key %1 has read access."))
                   .arg(sshFingerprint(QByteArray::fromBase64(keys.deployKey.split(' ').value(1))));
     } else {
         row.text = (writes ? Text::tr("Add the public key to %1 as a deploy key with write access.")

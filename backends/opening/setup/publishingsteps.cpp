@@ -16,8 +16,9 @@ SetupCheck publishingSteps(const Castle &castle)
         check.rows << SetupRow {label, SetupState::Unchecked, text};
     };
     const Traefik traefik = castle.components.traefik.value_or(Traefik());
-    bool hasHost = false;
+    QStringList hosts;
     for (const auto &[name, app] : castle.apps.asKeyValueRange()) {
+        hosts << app.host;
         if (app.follow.isEmpty()) {
             continue;
         }
@@ -28,34 +29,29 @@ SetupCheck publishingSteps(const Castle &castle)
                 .arg(name, app.follow),
             {SetupFix::WriteSiteFiles},
             name};
-        if (app.image.contains(u"/you/")) { // as in the examples
-            add(Text::tr("Container image"),
-                Text::tr("%1 is an example. In the settings of %2, enter an image in your own "
-                         "registry account.")
-                    .arg(imageName(app.image), name));
-        } else if (app.credentials.isEmpty()) {
+        if (app.credentials.isEmpty()) {
             add(Text::tr("Container image"),
                 Text::tr("After the first push, make %1 public, or give the application a registry "
                          "login.")
                     .arg(imageName(app.image)));
         }
-        if (!app.host.isEmpty()) {
-            hasHost = true;
-            add(Text::tr("DNS record"),
-                (traefik.isBehindTunnel ? Text::tr("Point the DNS record of %1 at your tunnel.")
-                        : castle.replica
-                        ? Text::tr("Point %1 at the load balancer or its Elastic IP.")
-                        : Text::tr("Point %1 at your router's public address."))
-                    .arg(app.host));
-        }
     }
-    if (hasHost && !traefik.isBehindTunnel && !castle.replica) {
+    if (castle.components.monitoring) {
+        hosts << castle.components.monitoring->host;
+    }
+    hosts.removeAll(QString());
+    if (!hosts.isEmpty()) {
+        add(Text::tr("DNS record"),
+            (traefik.isBehindTunnel  ? Text::tr("Point the DNS record of %1 at your tunnel.")
+                    : castle.replica ? Text::tr("Point %1 at the load balancer or its Elastic IP.")
+                                     : Text::tr("Point %1 at your router's public address."))
+                .arg(hosts.join(u", ")));
+    }
+    if (!hosts.isEmpty() && !traefik.isBehindTunnel && !castle.replica) {
         add(Text::tr("Router"),
             Text::tr("Forward ports 80 and 443 to %1.")
                 .arg(traefik.address ? traefik.address->toString() : u"Traefik"_s));
     }
-    add(Text::tr("Deploy key"),
-        Text::tr("Give the deploy key write access, so that Flux can commit each new version."));
     return check;
 }
 

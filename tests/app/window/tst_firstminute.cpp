@@ -235,6 +235,7 @@ private Q_SLOTS:
         CASTELLO_SAYS(test::labelsIn(see(u"health"_s)), u"other item");
         m_stage->window->findChild<Workbench *>()->reveal(u"drills"_s);
         awaitReport(u"etcd members: no quorum for"_s);
+        awaitReport(u"Flux: the application was unavailable"_s);
         QTRY_COMPARE(canvas().attentionCount(), 0);
         QVERIFY(
             m_stage->window->findChild<LivingTable *>(u"drillEvents"_s)->model()->rowCount() > 0);

@@ -76,7 +76,7 @@ private Q_SLOTS:
         workspace().access.setPlace(Place::Lab);
         QCOMPARE(find<QPushButton>("problemCount")->text().left(2), u"0 "_s);
         workspace().access.setPlace(Place::Providers);
-        QCOMPARE(find<QPushButton>("problemCount")->text().left(2), u"5 "_s);
+        QCOMPARE(find<QPushButton>("problemCount")->text().left(2), u"6 "_s);
     }
 
     void theChecklistNamesExampleValuesAndLeadsToThem()
@@ -84,7 +84,7 @@ private Q_SLOTS:
         workspace().access.setPlace(Place::Providers);
         workbench()->setMode(Workbench::Mode::Setup);
         QTRY_VERIFY(find("setup.file.problems"));
-        CASTELLO_SAYS(find("setup.file.problems")->accessibleDescription(), u"5 example value");
+        CASTELLO_SAYS(find("setup.file.problems")->accessibleDescription(), u"6 example value");
         workspace().selection.reveal(u"apps.blog"_s);
         QCOMPARE(workbench()->mode(), Workbench::Mode::Design);
     }
@@ -100,6 +100,56 @@ private Q_SLOTS:
         const auto *field = qobject_cast<QLineEdit *>(QApplication::focusWidget());
         QVERIFY(field);
         QCOMPARE(field->selectedText(), u"not a host"_s);
+    }
+
+    void nextProblemSkipsNoneAfterAFix()
+    {
+        workspace().access.setPlace(Place::Providers);
+        QAction *next = m_stage->window->actionRegistry()->action(u"castle.nextProblem"_s);
+        const auto focusedText = [] {
+            const auto *field = qobject_cast<QLineEdit *>(QApplication::focusWidget());
+            return field != nullptr ? field->text() : QString();
+        };
+        QStringList values;
+        for (int i = 0; i < 6; ++i) {
+            next->trigger();
+            values << focusedText();
+        }
+        QVERIFY2(!values.contains(QString()), qPrintable(values.join(u'|')));
+        const qsizetype email = values.indexOf(values.filter(u"@").value(0));
+        for (qsizetype i = 0; i <= email; ++i) {
+            next->trigger();
+        }
+        set(u"components.certManager.email"_s, u"me@tazlab.net"_s);
+        next->trigger();
+        QCOMPARE(focusedText(), values.at((email + 1) % values.size()));
+    }
+
+    void anEditedFieldOffersToApplyItsValue()
+    {
+        workspace().selection.select(u"apps.blog"_s);
+        auto *host = find<QLineEdit>("field.host");
+        host->selectAll();
+        QTest::keyClicks(host, u"blog.tazlab.net"_s);
+        auto *apply = find<QAction>("applyField");
+        QVERIFY(apply && apply->isVisible());
+        apply->trigger();
+        QCOMPARE(workspace().session.castle().apps.value(u"blog"_s).host, u"blog.tazlab.net"_s);
+        QVERIFY(!apply->isVisible());
+    }
+
+    void aMessageCoversNothingOfTheChecklist()
+    {
+        workspace().access.setPlace(Place::Providers);
+        workbench()->setMode(Workbench::Mode::Setup);
+        auto *messages = m_stage->window->findChild<MessageArea *>();
+        messages->post({u"note"_s, Message::Kind::Success, u"Saved."_s, {}});
+        const auto topOf
+            = [this](const QWidget *it) { return it->mapTo(m_stage->window.get(), QPoint()).y(); };
+        QTRY_VERIFY(messages->height() > 0
+            && topOf(find("setup")) + find("setup")->height() <= topOf(messages));
+        workbench()->setMode(Workbench::Mode::Design);
+        QCOMPARE(workbench()->center()->contentsMargins(), QMargins());
     }
 
     void aRepositoryUrlThatBreaksTheCastleIsRefused()

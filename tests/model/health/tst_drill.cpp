@@ -38,6 +38,7 @@ private Q_SLOTS:
             (QStringList {
                 u"etcd members: quorum held; 2 of 3 were up at the worst point; degraded for 1 min 30 s."_s,
                 u"blog: the application was unavailable for 30 s; 0 of 2 were up at the worst point; degraded for 1 min 30 s."_s,
+                u"Why applications were down: all their pods were on the failed machines. Kubernetes replaces such pods after five minutes, but a pod with a ReadWriteOnce volume waits for its machine."_s,
                 u"Health check: reported the simulated failure after 12 s."_s,
                 u"End of the failure drill: everything was up 1 min 40 s after it started, in simulated time."_s}));
     }

@@ -95,6 +95,10 @@ void addBrokenWorkloads(const auto &row)
         u"app-image"_s,
         u"apps = {blog: {image: ghcr.io/tazlab/blog}}"_s,
         u"apps.blog.image"_s);
+    row("the image of the examples",
+        u"app-image"_s,
+        u"apps = {blog: {image: 'ghcr.io/you/blog:1'}}"_s,
+        u"apps.blog.image"_s);
     row("an application from no image",
         u"app-image"_s,
         u"apps = {blog: {image: '-v'}}"_s,

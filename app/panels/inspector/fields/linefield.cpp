@@ -25,12 +25,9 @@ LineField::LineField(const SchemaField &field, const QStringList &suggestions, Q
     row->setContentsMargins(0, 0, 0, 0);
     row->setSpacing(4);
     row->addWidget(m_line, 1);
-    connect(m_line, &QLineEdit::editingFinished, this, [this] {
-        if (m_line->text().trimmed() != state().text) {
-            commit(m_line->text());
-        } else {
-            restore();
-        }
+    connect(m_line, &QLineEdit::editingFinished, this, &LineField::apply);
+    connect(m_line, &QLineEdit::textEdited, this, [this](const QString &text) {
+        showApply(text.trimmed() != state().text);
     });
     if (m_suggestions.isEmpty()) {
         return;
@@ -45,6 +42,30 @@ LineField::LineField(const SchemaField &field, const QStringList &suggestions, Q
     button->setPopupMode(QToolButton::InstantPopup);
     button->setMenu(m_menu);
     row->addWidget(button);
+}
+
+void LineField::apply()
+{
+    showApply(false);
+    if (m_line->text().trimmed() != state().text) {
+        commit(m_line->text());
+    } else {
+        restore();
+    }
+}
+
+void LineField::showApply(bool isShown)
+{
+    if (isShown && m_apply == nullptr) {
+        m_apply
+            = m_line->addAction(icon(u"check"_s, IconTint::Accent), QLineEdit::TrailingPosition);
+        m_apply->setObjectName(u"applyField"_s);
+        m_apply->setText(tr("Apply (Enter)"));
+        connect(m_apply, &QAction::triggered, this, &LineField::apply);
+    }
+    if (m_apply != nullptr) {
+        m_apply->setVisible(isShown);
+    }
 }
 
 void LineField::setChooser(std::function<void()> open)
@@ -72,6 +93,7 @@ QString LineField::shown() const
 
 void LineField::display(const FieldState &state)
 {
+    showApply(false);
     m_line->setText(state.text);
     m_line->setCursorPosition(0);
     m_line->setPlaceholderText(state.isMixed ? tr("values differ") : state.fallback);

@@ -6,6 +6,7 @@
 
 #include <functional>
 
+class QAction;
 class QLineEdit;
 class QMenu;
 
@@ -29,12 +30,15 @@ protected:
     bool eventFilter(QObject *watched, QEvent *event) override;
 
 private:
+    void apply();
+    void showApply(bool isShown);
     void fillMenu();
     void choose(const QString &suggestion);
 
     bool m_isList;
     QStringList m_suggestions;
     QLineEdit *m_line;
+    QAction *m_apply = nullptr; ///< created at the first edit
     QMenu *m_menu = nullptr; ///< only with suggestions
     std::function<void()> m_openChooser;
 };

@@ -66,6 +66,9 @@ void LoginBox::addFields()
     form->addRow(tr("Sign in &with"), m_kind);
     form->addRow(m_nameLabel, m_name);
     form->addRow(m_secretLabel, m_secret);
+    for (QWidget *field : QList<QWidget *> {m_kind, m_name, m_secret}) {
+        form->labelForField(field)->setMinimumHeight(field->sizeHint().height()); // centres it
+    }
     auto *row = new QHBoxLayout;
     row->addWidget(m_place, 1);
     row->addWidget(m_connect, 0, Qt::AlignBottom);

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/providers/proxmox/window/offerbox.h"
 
+#include "app/widgets/focus.h"
 #include "backends/providers/proxmox/preflight/storagecontent.h"
 #include "model/base/shellword.h"
 #include "qml/theme/theme.h"
@@ -135,6 +136,7 @@ QComboBox *OfferBox::addChoice(const QString &name, const QString &label, const 
     choice->setInsertPolicy(QComboBox::NoInsert);
     choice->setToolTip(purpose);
     m_form->addRow(label, choice);
+    m_form->labelForField(choice)->setMinimumHeight(choice->sizeHint().height()); // centres it
     connect(choice, &QComboBox::currentTextChanged, this, [this] {
         tellStorages();
         Q_EMIT changed();
@@ -156,9 +158,8 @@ void OfferBox::connectProviders(const QStringList &networks)
     }
     delete m_form->takeRow(m_authority).fieldItem; // it stays the last row
     m_form->addRow(m_authority);
-    if (!networks.isEmpty()) {
-        setTabOrder(m_bridges.value(networks.last()), m_authority);
-    }
+    QList<QWidget *> rest(m_bridges.cbegin(), m_bridges.cend());
+    chainTab(m_images, rest << m_authority);
 }
 
 void OfferBox::setWish(

@@ -100,7 +100,7 @@ void ProviderDialog::addHead(const QString &key)
     m_scroll->setFrameShape(QFrame::NoFrame);
     m_scroll->setFocusPolicy(Qt::NoFocus);
     m_scroll->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
-    layout()->addWidget(m_scroll);
+    static_cast<QVBoxLayout *>(layout())->addWidget(m_scroll, 1);
 }
 
 void ProviderDialog::addFoot()
@@ -162,6 +162,7 @@ void ProviderDialog::connectParts()
             m_error->hide();
             m_useKeyFile->hide();
             m_import->setFocus();
+            m_import->click(); // continues what the missing keychain interrupted
         }
     });
     connect(
@@ -337,6 +338,9 @@ void ProviderDialog::showError(const Error &error)
                       : QStringList {error.message, error.detail});
     m_error->show();
     m_useKeyFile->setVisible(lacksKeychain);
+    if (lacksKeychain) {
+        m_useKeyFile->setFocus(Qt::TabFocusReason);
+    }
 }
 
 void ProviderDialog::import()

@@ -402,11 +402,15 @@ void TestProviderDialog::offersAPassphraseFileWithoutAKeychain()
     signIn(m_lab.token.reveal().toByteArray());
     click(u"providerImport"_s);
     click(u"providerKeyFile"_s);
-    type(u"keyFilePath"_s, m_home->filePath(u"keys.age"_s));
+    type(u"keyFilePath"_s, m_home->filePath(u"other-keys.age"_s));
     click(u"formAccept"_s);
     QVERIFY(see<QLabel>(u"providerSecretPlace"_s)->text().contains(u"keys.age"));
     QVERIFY(!see(u"providerError"_s));
-    QVERIFY(see(u"providerImport"_s)->isEnabled()); // the address and the token are still there
+    type(u"passphrase"_s, QString::fromLatin1(kPassphrase)); // the interrupted save goes on
+    type(u"passphraseAgain"_s, QString::fromLatin1(kPassphrase));
+    see<QDialog>(u"passphraseDialog"_s)->accept();
+    QTRY_VERIFY_WITH_TIMEOUT(!see(u"providerDialog"_s), kLong);
+    QCOMPARE(proxmoxOf(session().castle().providers.value(u"home"_s)).url, m_lab.url);
 }
 
 void TestProviderDialog::canLeaveTheAgeKeyToTheChecklist()

@@ -238,8 +238,7 @@ private Q_SLOTS:
         for (const SetupRow &row : publishingSteps(blogCastle()).rows) {
             text += row.text;
         }
-        for (const QString &part :
-            {kHost, u"ports 80 and 443"_s, kImage + u" public"_s, u"write access"_s}) {
+        for (const QString &part : {kHost, u"ports 80 and 443"_s, kImage + u" public"_s}) {
             CASTELLO_SAYS(text, part);
         }
     }
