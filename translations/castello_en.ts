@@ -19726,10 +19726,6 @@ The key is added to ~/.ssh/known_hosts, and Flux will trust it too.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>%1 denied access; store an authorized token in the key store entry that the repository&apos;s credentials name</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>E&amp;nd the drill</source>
         <translation type="unfinished"></translation>
     </message>
@@ -19759,6 +19755,10 @@ The key is added to ~/.ssh/known_hosts, and Flux will trust it too.</source>
     </message>
     <message>
         <source>Back up now</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 denied access; save an authorized token in the key store, and set the repository&apos;s credentials to the name of that entry</source>
         <translation type="unfinished"></translation>
     </message>
 </context>

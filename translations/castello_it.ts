@@ -19740,10 +19740,6 @@ La chiave viene aggiunta a ~/.ssh/known_hosts e sarà attendibile anche per Flux
         <translation>Nessuna replica utilizzabile</translation>
     </message>
     <message>
-        <source>%1 denied access; store an authorized token in the key store entry that the repository&apos;s credentials name</source>
-        <translation>%1 ha negato l&apos;accesso; salva un token autorizzato nella voce dell&apos;archivio delle chiavi indicata da credentials del repository</translation>
-    </message>
-    <message>
         <source>E&amp;nd the drill</source>
         <translation>&amp;Termina l&apos;esercitazione</translation>
     </message>
@@ -19774,6 +19770,10 @@ La chiave viene aggiunta a ~/.ssh/known_hosts e sarà attendibile anche per Flux
     <message>
         <source>Back up now</source>
         <translation>Esegui il backup</translation>
+    </message>
+    <message>
+        <source>%1 denied access; save an authorized token in the key store, and set the repository&apos;s credentials to the name of that entry</source>
+        <translation>%1 ha negato l&apos;accesso; salva un token autorizzato nell&apos;archivio delle chiavi e imposta credentials del repository sul nome di quella voce</translation>
     </message>
 </context>
 <context>

@@ -64,8 +64,8 @@ std::unexpected<Error> remoteFailure(int code, const GitRemote &remote, const Lo
                 ? Text::tr("%1 denied access; load an authorized key into the ssh-agent (ssh-add), "
                            "or register your key on the Git server")
                       .arg(remote.url)
-                : Text::tr("%1 denied access; store an authorized token in the key store entry "
-                           "that the repository's credentials name")
+                : Text::tr("%1 denied access; save an authorized token in the key store, and set "
+                           "the repository's credentials to the name of that entry")
                       .arg(remote.url),
             words);
     }

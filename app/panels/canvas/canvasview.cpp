@@ -121,7 +121,6 @@ void CanvasView::find()
     m_finder->open();
 }
 
-/// Widgets take Tab for themselves before the picture hears of it.
 void CanvasView::focusDiagram()
 {
     setFocus(Qt::ShortcutFocusReason);
@@ -130,6 +129,7 @@ void CanvasView::focusDiagram()
     }
 }
 
+/// Widgets take Tab for themselves before the picture hears of it.
 bool CanvasView::eventFilter(QObject *watched, QEvent *event)
 {
     if (watched == m_quick && event->type() == QEvent::NativeGesture) { // QML does not get these

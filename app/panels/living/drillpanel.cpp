@@ -249,7 +249,7 @@ void DrillPanel::showState()
     } else if (!canStart && m_start->hasFocus()) {
         m_report->setFocus();
     }
-    if (m_job.isOn() && isRepaired) {
+    if (m_job.isOn() && isRepaired && m_drill.kind != Drill::Kind::LostEtcd) {
         m_title->setText(tr("The failure is repaired. Waiting for everything to be up again…"));
     }
     m_start->setEnabled(canStart);

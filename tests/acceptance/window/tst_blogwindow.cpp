@@ -72,7 +72,7 @@ private Q_SLOTS:
         QVERIFY(difference);
         CASTELLO_SAYS(difference->toPlainText(), u"FROM my-own-image");
         m_user->press(u"formAccept"_s);
-        m_user->waitForText(u"websiteMessage"_s, u"Commit and push"_s);
+        m_user->waitForText(u"websiteMessage"_s, u"hugo new site"_s);
         QCOMPARE(contentOf(inSite(u"Containerfile"_s)), own);
         QVERIFY(contentOf(inSite(u"nginx.conf"_s)).contains("absolute_redirect off"));
         QCOMPARE(QDir(inSite(u".github/workflows"_s)).entryList(QDir::Files).size(), 1);

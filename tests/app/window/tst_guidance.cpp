@@ -125,6 +125,24 @@ private Q_SLOTS:
         QCOMPARE(focusedText(), values.at((email + 1) % values.size()));
     }
 
+    void theProblemsStayOpenWhenOneLeadsOutOfTheChecklist()
+    {
+        workspace().access.setPlace(Place::Providers);
+        workbench()->setMode(Workbench::Mode::Setup);
+        workbench()->goTo(u"problems"_s);
+        m_stage->window->actionRegistry()->action(u"castle.nextProblem"_s)->trigger();
+        QCOMPARE(workbench()->mode(), Workbench::Mode::Design);
+        QVERIFY(find("problems")->isVisible());
+    }
+
+    void anotherItemDoesNotMoveTheFocusToAButton()
+    {
+        workspace().selection.select(u"components.certManager"_s);
+        find("field.email")->setFocus();
+        workspace().selection.select(u"components.backups"_s);
+        QCOMPARE(QApplication::focusWidget(), find("inspectorPagesTabs"));
+    }
+
     void anEditedFieldOffersToApplyItsValue()
     {
         workspace().selection.select(u"apps.blog"_s);

@@ -232,6 +232,16 @@ private Q_SLOTS:
         QVERIFY(!before.contains(u"spec"));
     }
 
+    void theChecklistNamesEveryHostForDns()
+    {
+        Castle castle = blogCastle();
+        castle.apps.insert(u"wiki"_s, App {.image = u"wiki:1"_s, .host = u"wiki.tazlab.net"_s});
+        const QList<SetupRow> rows = publishingSteps(castle).rows;
+        const auto dns = std::ranges::find(rows, u"DNS record"_s, &SetupRow::label);
+        QVERIFY(dns != rows.cend());
+        CASTELLO_SAYS(dns->text, kHost + u", wiki.tazlab.net"_s);
+    }
+
     void theChecklistNamesWhatIsLeft()
     {
         QString text;
