@@ -124,7 +124,7 @@ void CanvasView::find()
 void CanvasView::focusDiagram()
 {
     setFocus(Qt::ShortcutFocusReason);
-    if (QQuickItem *diagram = m_quick->rootObject()) {
+    if (QQuickItem *diagram = m_quick->rootObject(); diagram != nullptr && m_quick->hasFocus()) {
         diagram->forceActiveFocus();
     }
 }
