@@ -159,7 +159,7 @@ void MessageArea::floatOver(QWidget *area, const QMargins &besides)
     show();
 }
 
-void MessageArea::dockIn(QWidget *area)
+void MessageArea::dockBelow(QWidget *area)
 {
     floatOver(area);
     m_isDocked = true;

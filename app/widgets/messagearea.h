@@ -53,7 +53,7 @@ public:
     /// leave the margins `besides` free.
     void floatOver(QWidget *area, const QMargins &besides = {});
     /// The same, but the content of `area` shrinks so that nothing is covered.
-    void dockIn(QWidget *area);
+    void dockBelow(QWidget *area);
 
 protected:
     bool event(QEvent *event) override;

@@ -303,7 +303,7 @@ void MainWindow::placeMessages()
         m_messages->floatOver(m_welcome);
     } else if (m_workbench->mode() == Workbench::Mode::Setup) {
         m_messages->dismiss(u"connectedMessage"_s); // it leads here
-        m_messages->dockIn(m_workbench->center());
+        m_messages->dockBelow(m_workbench->center());
     } else if (m_workbench->mode() == Workbench::Mode::Code) {
         m_messages->floatOver(m_workbench->center(), kCodeControls);
     } else {
