@@ -54,7 +54,7 @@ set(CMAKE_AUTOMOC OFF)
 set(CMAKE_AUTOUIC OFF)
 if(CMAKE_CXX_COMPILER_ID STREQUAL GNU)
     # CMake passes these folders to moc, which would spend most of its time in the standard library's headers.
-    list(FILTER CMAKE_CXX_IMPLICIT_INCLUDE_DIRECTORIES EXCLUDE REGEX "/c\\+\\+/")
+    list(FILTER CMAKE_CXX_IMPLICIT_INCLUDE_DIRECTORIES EXCLUDE REGEX "/c\\+\\+(/|$)")
     # GCC collects its garbage from 128 MiB on, which most units here exceed. This is 768 MiB.
     add_compile_options($<$<COMPILE_LANGUAGE:CXX>:--param=ggc-min-heapsize=786432>)
 endif()
@@ -92,6 +92,8 @@ target_compile_definitions(castello_settings INTERFACE
     QT_NO_CAST_FROM_ASCII QT_NO_CAST_TO_ASCII QT_NO_KEYWORDS QT_NO_URL_CAST_FROM_STRING
     QT_NO_NARROWING_CONVERSIONS_IN_CONNECT QT_DISABLE_DEPRECATED_UP_TO=0x060800
     $<$<PLATFORM_ID:Windows>:NOMINMAX WIN32_LEAN_AND_MEAN NOGDI>
+    # A static yaml-cpp adds a definition to the model, and the precompiled headers need it everywhere.
+    $<TARGET_PROPERTY:yaml-cpp::yaml-cpp,INTERFACE_COMPILE_DEFINITIONS>
     CASTELLO_VERSION="${PROJECT_VERSION}")
 target_include_directories(castello_settings INTERFACE ${CMAKE_SOURCE_DIR})
 

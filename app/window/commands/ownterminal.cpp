@@ -9,11 +9,11 @@
 #include <QStandardPaths>
 #include <QTemporaryFile>
 
-namespace castello {
-
 #ifdef Q_OS_WIN
 #include <windows.h>
 #endif
+
+namespace castello {
 
 using namespace Qt::StringLiterals;
 
