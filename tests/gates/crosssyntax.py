@@ -68,7 +68,7 @@ def compile_file(command: list[str], file: Path, sources: list[str]) -> tuple[st
     if run.returncode != 0:
         return run.stderr or f"The compiler ended with {run.returncode} on {sources[0]}", []
     names = shlex.split(rule.read_text().replace("\\\n", " "))[1:]
-    return "", [name for name in names if Path(name).parent != FOLDER]
+    return "", [name for name in names if Path(name).absolute().parent != FOLDER.absolute()]
 
 
 def check(platform: str, compiler: list[str], units: list[Unit], header_flags: list[str], options: argparse.Namespace) -> bool:
