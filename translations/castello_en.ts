@@ -2641,27 +2641,27 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
 <context>
     <name>castello::IdentityCommands</name>
     <message>
-        <source>Copy my age identit&amp;y</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>Copies the key that decrypts your castles&apos; secrets to the clipboard, so that you can store it safely</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>An age identity (private key) was created for you and is stored only in %1. It decrypts the secrets of your castles: if you lose it, you lose those secrets. Keep a copy, for example in a password manager.</source>
+        <source>Copy my age ke&amp;y</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>There is no age identity in %1 yet. Castello creates one when you connect to %2.</source>
+        <source>An age key was created for you and is stored only in %1. It decrypts the secrets of your castles: if you lose it, you lose those secrets. Keep a copy, for example in a password manager.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Your age identity is on the clipboard. Paste it in a safe place, then copy something else to clear the clipboard.</source>
+        <source>Copy the age &amp;key</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Copy the age &amp;identity</source>
+        <source>There is no age key in %1 yet. Castello creates one when you connect to %2.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Your age key is on the clipboard. Paste it in a safe place, then copy something else to clear the clipboard.</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -3621,6 +3621,10 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
         <source>Apply (Enter)</source>
         <translation type="unfinished"></translation>
     </message>
+    <message>
+        <source>Apply</source>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
     <name>castello::LinkDialog</name>
@@ -3991,7 +3995,7 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Open the set-up checklist</source>
+        <source>Open the set-&amp;up checklist</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -5040,6 +5044,14 @@ Click to add it, or drag it onto the canvas.</source>
         <source>Show the item</source>
         <translation type="unfinished"></translation>
     </message>
+    <message>
+        <source>Next problem</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Next problem (%1)</source>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
     <name>castello::ProblemsView</name>
@@ -5903,6 +5915,10 @@ Click to add it, or drag it onto the canvas.</source>
         <source>a castle that cannot run on AWS, because its Talos version is too old or it uses offline mode</source>
         <translation type="unfinished"></translation>
     </message>
+    <message>
+        <source>a backup server at a loopback address</source>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
     <name>castello::RunCommands</name>
@@ -6251,11 +6267,11 @@ Runs after: %2</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Open the set-up checklist</source>
+        <source>Health, backups and drills</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Health, backups and drills</source>
+        <source>Open the set-&amp;up checklist</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -11909,10 +11925,6 @@ The key is added to ~/.ssh/known_hosts, and Flux will trust it too.</source>
     </message>
     <message>
         <source>No certificate has a failed attempt to retry.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>After the first push, make %1 public, or give the application a registry login.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -19545,10 +19557,6 @@ The key is added to ~/.ssh/known_hosts, and Flux will trust it too.</source>
         <comment>search words</comment>
         <translation type="unfinished"></translation>
     </message>
-    <message>
-        <source>All applications stop</source>
-        <translation type="unfinished"></translation>
-    </message>
     <message numerus="yes">
         <source>%n node(s) will be deleted.</source>
         <translation>
@@ -19734,10 +19742,6 @@ The key is added to ~/.ssh/known_hosts, and Flux will trust it too.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Why applications were down: all their pods were on the failed machines. Kubernetes replaces such pods after five minutes, but a pod with a ReadWriteOnce volume waits for its machine.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>The key %1 has read and write access.</source>
         <translation type="unfinished"></translation>
     </message>
@@ -19759,6 +19763,30 @@ The key is added to ~/.ssh/known_hosts, and Flux will trust it too.</source>
     </message>
     <message>
         <source>%1 denied access; save an authorized token in the key store, and set the repository&apos;s credentials to the name of that entry</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Reason for the downtime of %1: a pod with a ReadWriteOnce volume waits for its failed machine.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Reason for the downtime of %1: all pods of a Deployment were on the failed machines. Kubernetes replaces such pods after five minutes.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Duration: you ended the failure early, so its effects may be smaller.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>None, but all applications stop</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The nodes cannot reach a backup server at a loopback address; use the server&apos;s address in your network</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>After the first push, make the image of %1 public, or give the application a registry login.</source>
         <translation type="unfinished"></translation>
     </message>
 </context>

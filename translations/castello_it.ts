@@ -2645,28 +2645,28 @@ Non invia a nessuno informazioni su di te. Licenza: Apache 2.0.</translation>
 <context>
     <name>castello::IdentityCommands</name>
     <message>
-        <source>Copy my age identit&amp;y</source>
-        <translation>Copia la mia &amp;identità age</translation>
-    </message>
-    <message>
         <source>Copies the key that decrypts your castles&apos; secrets to the clipboard, so that you can store it safely</source>
         <translation>Copia negli appunti la chiave che decifra i segreti dei tuoi castelli, per conservarla al sicuro</translation>
     </message>
     <message>
-        <source>An age identity (private key) was created for you and is stored only in %1. It decrypts the secrets of your castles: if you lose it, you lose those secrets. Keep a copy, for example in a password manager.</source>
-        <translation>È stata creata per te un&apos;identità age (chiave privata), salvata soltanto qui: %1. Decifra i segreti dei tuoi castelli: se la perdi, perdi anche quei segreti. Conservane una copia, per esempio in un gestore di password.</translation>
+        <source>Copy my age ke&amp;y</source>
+        <translation>Copia la m&amp;ia chiave age</translation>
     </message>
     <message>
-        <source>There is no age identity in %1 yet. Castello creates one when you connect to %2.</source>
-        <translation>Qui non c&apos;è ancora un&apos;identità age: %1. Castello ne crea una quando ti connetti a %2.</translation>
+        <source>An age key was created for you and is stored only in %1. It decrypts the secrets of your castles: if you lose it, you lose those secrets. Keep a copy, for example in a password manager.</source>
+        <translation>È stata creata per te una chiave age, salvata soltanto qui: %1. Decifra i segreti dei tuoi castelli: se la perdi, perdi anche quei segreti. Conservane una copia, per esempio in un gestore di password.</translation>
     </message>
     <message>
-        <source>Your age identity is on the clipboard. Paste it in a safe place, then copy something else to clear the clipboard.</source>
-        <translation>La tua identità age è negli appunti. Incollala in un luogo sicuro, poi copia qualcos&apos;altro per cancellarla dagli appunti.</translation>
+        <source>Copy the age &amp;key</source>
+        <translation>Copia la c&amp;hiave age</translation>
     </message>
     <message>
-        <source>Copy the age &amp;identity</source>
-        <translation>Copia l&apos;&amp;identità age</translation>
+        <source>There is no age key in %1 yet. Castello creates one when you connect to %2.</source>
+        <translation>Qui non c&apos;è ancora una chiave age: %1. Castello ne crea una quando ti connetti a %2.</translation>
+    </message>
+    <message>
+        <source>Your age key is on the clipboard. Paste it in a safe place, then copy something else to clear the clipboard.</source>
+        <translation>La tua chiave age è negli appunti. Incollala in un luogo sicuro, poi copia qualcos&apos;altro per cancellarla dagli appunti.</translation>
     </message>
 </context>
 <context>
@@ -3625,6 +3625,10 @@ Non invia a nessuno informazioni su di te. Licenza: Apache 2.0.</translation>
         <source>Apply (Enter)</source>
         <translation>Applica (Invio)</translation>
     </message>
+    <message>
+        <source>Apply</source>
+        <translation>Applica</translation>
+    </message>
 </context>
 <context>
     <name>castello::LinkDialog</name>
@@ -3995,8 +3999,8 @@ Non invia a nessuno informazioni su di te. Licenza: Apache 2.0.</translation>
         <translation>Il server è stato aggiunto. La lista di configurazione mostra che cos&apos;altro serve per un deploy reale.</translation>
     </message>
     <message>
-        <source>Open the set-up checklist</source>
-        <translation>Apri la lista di configurazione</translation>
+        <source>Open the set-&amp;up checklist</source>
+        <translation>Apri la lista di confi&amp;gurazione</translation>
     </message>
 </context>
 <context>
@@ -5046,6 +5050,14 @@ Fai clic per aggiungerlo, o trascinalo sul canvas.</translation>
         <source>Show the item</source>
         <translation>Mostra l&apos;elemento</translation>
     </message>
+    <message>
+        <source>Next problem</source>
+        <translation>Problema successivo</translation>
+    </message>
+    <message>
+        <source>Next problem (%1)</source>
+        <translation>Problema successivo (%1)</translation>
+    </message>
 </context>
 <context>
     <name>castello::ProblemsView</name>
@@ -5909,6 +5921,10 @@ Fai clic per aggiungerlo, o trascinalo sul canvas.</translation>
         <source>a castle that cannot run on AWS, because its Talos version is too old or it uses offline mode</source>
         <translation>un castello che non può funzionare su AWS, perché la versione di Talos è troppo vecchia o usa la modalità offline</translation>
     </message>
+    <message>
+        <source>a backup server at a loopback address</source>
+        <translation>un server di backup a un indirizzo di loopback</translation>
+    </message>
 </context>
 <context>
     <name>castello::RunCommands</name>
@@ -6258,12 +6274,12 @@ Viene eseguito dopo: %2</translation>
         <translation>Ri&amp;prendi l&apos;esecuzione…</translation>
     </message>
     <message>
-        <source>Open the set-up checklist</source>
-        <translation>Apri la lista di configurazione</translation>
-    </message>
-    <message>
         <source>Health, backups and drills</source>
         <translation>Stato, backup ed esercitazioni</translation>
+    </message>
+    <message>
+        <source>Open the set-&amp;up checklist</source>
+        <translation>Apri la lista di confi&amp;gurazione</translation>
     </message>
 </context>
 <context>
@@ -11923,10 +11939,6 @@ La chiave viene aggiunta a ~/.ssh/known_hosts e sarà attendibile anche per Flux
     <message>
         <source>No certificate has a failed attempt to retry.</source>
         <translation>Nessun certificato ha un tentativo fallito da ripetere.</translation>
-    </message>
-    <message>
-        <source>After the first push, make %1 public, or give the application a registry login.</source>
-        <translation>Dopo il primo push, rendi pubblica %1, oppure assegna all&apos;applicazione le credenziali del registry.</translation>
     </message>
     <message>
         <source>DNS record</source>
@@ -19559,10 +19571,6 @@ La chiave viene aggiunta a ~/.ssh/known_hosts e sarà attendibile anche per Flux
         <comment>search words</comment>
         <translation>corrente,mancanza di corrente,blackout,guasto,crash</translation>
     </message>
-    <message>
-        <source>All applications stop</source>
-        <translation>Tutte le applicazioni si fermano</translation>
-    </message>
     <message numerus="yes">
         <source>%n node(s) will be deleted.</source>
         <translation>
@@ -19748,10 +19756,6 @@ La chiave viene aggiunta a ~/.ssh/known_hosts e sarà attendibile anche per Flux
         <translation>Ripara subito il guasto simulato</translation>
     </message>
     <message>
-        <source>Why applications were down: all their pods were on the failed machines. Kubernetes replaces such pods after five minutes, but a pod with a ReadWriteOnce volume waits for its machine.</source>
-        <translation>Perché le applicazioni erano ferme: tutti i loro pod erano sulle macchine guaste. Kubernetes sostituisce questi pod dopo cinque minuti, ma un pod con un volume ReadWriteOnce attende la sua macchina.</translation>
-    </message>
-    <message>
         <source>The key %1 has read and write access.</source>
         <translation>La chiave %1 ha accesso in lettura e scrittura.</translation>
     </message>
@@ -19774,6 +19778,30 @@ La chiave viene aggiunta a ~/.ssh/known_hosts e sarà attendibile anche per Flux
     <message>
         <source>%1 denied access; save an authorized token in the key store, and set the repository&apos;s credentials to the name of that entry</source>
         <translation>%1 ha negato l&apos;accesso; salva un token autorizzato nell&apos;archivio delle chiavi e imposta credentials del repository sul nome di quella voce</translation>
+    </message>
+    <message>
+        <source>Reason for the downtime of %1: a pod with a ReadWriteOnce volume waits for its failed machine.</source>
+        <translation>Motivo del fermo di %1: un pod con un volume ReadWriteOnce attende la sua macchina guasta.</translation>
+    </message>
+    <message>
+        <source>Reason for the downtime of %1: all pods of a Deployment were on the failed machines. Kubernetes replaces such pods after five minutes.</source>
+        <translation>Motivo del fermo di %1: tutti i pod di un Deployment erano sulle macchine guaste. Kubernetes sostituisce questi pod dopo cinque minuti.</translation>
+    </message>
+    <message>
+        <source>Duration: you ended the failure early, so its effects may be smaller.</source>
+        <translation>Durata: hai terminato il guasto in anticipo, quindi i suoi effetti possono essere minori.</translation>
+    </message>
+    <message>
+        <source>None, but all applications stop</source>
+        <translation>Nessuno, ma tutte le applicazioni si fermano</translation>
+    </message>
+    <message>
+        <source>The nodes cannot reach a backup server at a loopback address; use the server&apos;s address in your network</source>
+        <translation>I nodi non possono raggiungere un server di backup a un indirizzo di loopback; usa l&apos;indirizzo del server nella tua rete</translation>
+    </message>
+    <message>
+        <source>After the first push, make the image of %1 public, or give the application a registry login.</source>
+        <translation>Dopo il primo push, rendi pubblica l&apos;immagine di %1, oppure assegna all&apos;applicazione le credenziali del registro.</translation>
     </message>
 </context>
 <context>

@@ -346,7 +346,7 @@ void MainWindow::showProviders(const QString &key, const ProviderUi &ui)
         m_messages->post({u"connectedMessage"_s,
             Message::Kind::Success,
             tr("The server is added. The checklist shows what else a real deploy needs."),
-            {{u"showSetup"_s, tr("Open the set-up checklist"), [checklist] {
+            {{u"showSetup"_s, tr("Open the set-&up checklist"), [checklist] {
                   checklist->trigger();
               }}}});
     });

@@ -160,7 +160,7 @@ QList<MessageAction> RunNotice::remediesFor(const Error &error)
 
 MessageAction RunNotice::setupAction()
 {
-    return {u"showSetup"_s, tr("Open the set-up checklist"), [this] {
+    return {u"showSetup"_s, tr("Open the set-&up checklist"), [this] {
                 Q_EMIT commandWanted(u"castle.setup"_s);
             }};
 }

@@ -184,6 +184,7 @@ void Workbench::addActivityPanels()
 {
     const auto makeProblems = [this] {
         auto *problems = new ProblemsPanel(m_workspace);
+        problems->showShortcutOf(m_actions->action(u"castle.nextProblem"_s));
         connect(problems,
             &ProblemsPanel::connectWanted,
             m_actions->action(u"castle.connect"_s),

@@ -64,6 +64,32 @@ QString addressesLine(const Vitals &before, const Vitals &after)
               .arg(moved.join(", "_L1));
 }
 
+QStringList outageLines(const Drill &drill, const QList<Vitals> &samples)
+{
+    QStringList waiting;
+    QStringList replaced;
+    for (qsizetype which = 0; which < samples.first().gauges.size(); ++which) {
+        const Gauge &gauge = samples.first().gauges.at(which);
+        const auto isDown
+            = [which](const Vitals &sample) { return !sample.gauges.value(which).isServing(); };
+        if (gauge.kind == Gauge::Kind::Application && std::ranges::any_of(samples, isDown)) {
+            (drill.withOwnVolume.contains(gauge.name) ? waiting : replaced) << gauge.name;
+        }
+    }
+    QStringList lines;
+    if (!waiting.isEmpty()) {
+        lines << Text::tr("Reason for the downtime of %1: a pod with a ReadWriteOnce volume waits "
+                          "for its failed machine.")
+                     .arg(waiting.join(", "_L1));
+    }
+    if (!replaced.isEmpty()) {
+        lines << Text::tr("Reason for the downtime of %1: all pods of a Deployment were on the "
+                          "failed machines. Kubernetes replaces such pods after five minutes.")
+                     .arg(replaced.join(", "_L1));
+    }
+    return lines;
+}
+
 } // namespace
 
 QString Gauge::title() const
@@ -138,6 +164,9 @@ QStringList drillReport(const Drill &drill,
     std::optional<std::chrono::milliseconds> named)
 {
     QStringList lines;
+    if (drill.isEndedEarly) {
+        lines << Text::tr("Duration: you ended the failure early, so its effects may be smaller.");
+    }
     if (drill.kind == Drill::Kind::Dhcp) {
         lines << addressesLine(samples.first(), samples.last());
     }
@@ -149,14 +178,8 @@ QStringList drillReport(const Drill &drill,
     for (qsizetype which = 0; which < samples.first().gauges.size(); ++which) {
         lines << samples.first().gauges.at(which).title() + u": "_s + courseOf(samples, which);
     }
-    const auto hasOutage = [](const Vitals &sample) {
-        return std::ranges::any_of(sample.gauges,
-            [](const Gauge &it) { return it.kind == Gauge::Kind::Application && !it.isServing(); });
-    };
-    if (drill.kind <= Drill::Kind::Crash && std::ranges::any_of(samples, hasOutage)) {
-        lines << Text::tr("Why applications were down: all their pods were on the failed machines. "
-                          "Kubernetes replaces such pods after five minutes, but a pod with a "
-                          "ReadWriteOnce volume waits for its machine.");
+    if (drill.kind <= Drill::Kind::Crash) {
+        lines << outageLines(drill, samples);
     }
     lines << (named
             ? Text::tr("Health check: reported the simulated failure after %1.")

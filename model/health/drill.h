@@ -18,6 +18,8 @@ struct Drill
     Kind kind = Kind::PowerCut;
     QString target {}; ///< a host or a machine; of Dhcp and LostEtcd none
     std::chrono::seconds duration {120}; ///< until the lab puts it right, by its clock
+    bool isEndedEarly = false;
+    QStringList withOwnVolume {}; ///< the applications that have a ReadWriteOnce volume
 };
 
 /// How many of something are up.

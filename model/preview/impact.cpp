@@ -52,7 +52,7 @@ Impact rebootImpact(const Plan &plan, const Castle &castle)
     if (const int count = plan.summary().destroy; isDestroy(plan) && count > 0) {
         return {Topic::Reboots,
             Level::Caution,
-            Text::tr("All applications stop"),
+            Text::tr("None, but all applications stop"),
             Text::tr("%n node(s) will be deleted.", nullptr, count)};
     }
     QStringList names = rebootsOf(plan);

@@ -29,6 +29,11 @@ bool isInCastle(const Castle &castle, const QString &url)
                 [&server](const Machine &it) { return it.address() == *server; }));
 }
 
+bool isLoopback(const QString &url)
+{
+    return hasWholeForm(QUrl(url).host(), uR"(localhost|127(\.\d+){3}|::1)"_s);
+}
+
 } // namespace
 
 void checkBackups(const Castle &castle, Findings &findings)
@@ -59,6 +64,11 @@ void checkBackups(const Castle &castle, Findings &findings)
             at(backups.isBucket() ? u"endpoint"_s : u"target"_s),
             Text::tr("This address belongs to the cluster itself, so the backups would be "
                      "destroyed with the cluster; use a server outside the cluster"));
+    } else if (isLoopback(backups.isBucket() ? backups.endpoint : backups.target)) {
+        findings.warning("backups-loopback",
+            at(backups.isBucket() ? u"endpoint"_s : u"target"_s),
+            Text::tr("The nodes cannot reach a backup server at a loopback address; use the "
+                     "server's address in your network"));
     } else if (backups.target.contains(u"example.com")) {
         findings.placeholder(castle,
             "backups-example",

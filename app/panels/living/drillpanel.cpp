@@ -150,6 +150,11 @@ void DrillPanel::start()
         kind == Drill::Kind::Dhcp           ? 1min
             : kind == Drill::Kind::LostEtcd ? 3min
                                             : watchable};
+    for (const auto &[name, app] : m_workspace->session.castle().apps.asKeyValueRange()) {
+        if (std::ranges::contains(app.volumes, AccessMode::ReadWriteOnce, &AppVolume::accessMode)) {
+            m_drill.withOwnVolume << name;
+        }
+    }
     m_endEarly = {};
     DrillOrder order {
         m_drill, {}, m_workspace->session.castle().apps.keys(), m_endEarly.get_token()};
@@ -180,6 +185,7 @@ void DrillPanel::start()
 void DrillPanel::endEarly()
 {
     m_endEarly.request_stop();
+    m_drill.isEndedEarly = true;
     m_drill.duration
         = std::min(m_drill.duration, std::chrono::ceil<std::chrono::seconds>(m_model->elapsed()));
     showState();

@@ -92,7 +92,8 @@ ProblemsPanel::ProblemsPanel(Workspace *workspace, QWidget *parent)
     m_pages = new QStackedLayout(this);
     m_pages->addWidget(list);
     m_pages->addWidget(nothing);
-    chainTab(m_errors, {m_warnings, m_fixAll, m_view, m_detail, m_reveal, m_connect, m_fix});
+    chainTab(
+        m_errors, {m_warnings, m_next, m_fixAll, m_view, m_detail, m_reveal, m_connect, m_fix});
 
     connect(m_view, &ProblemsView::fixAsked, this, &ProblemsPanel::fix);
     connect(m_view, &ProblemsView::revealAsked, this, &ProblemsPanel::reveal);
@@ -115,6 +116,8 @@ QWidget *ProblemsPanel::makeBar()
 {
     m_errors = makeToggle(u"problemsErrors"_s, tr("Show errors: they block a deploy"));
     m_warnings = makeToggle(u"problemsWarnings"_s, tr("Show warnings and hints"));
+    m_next = newButton(u"problemsNext"_s, tr("Next problem"));
+    connect(m_next, &QPushButton::clicked, this, &ProblemsPanel::showNextProblem);
     m_fixAll = new QPushButton(tr("Fix &all"));
     m_fixAll->setObjectName(u"problemsFixAll"_s);
     m_fixAll->setToolTip(tr("Applies all quick fixes, as one step that can be undone"));
@@ -133,6 +136,7 @@ QWidget *ProblemsPanel::makeBar()
     row->addWidget(m_errors);
     row->addWidget(m_warnings);
     row->addStretch();
+    row->addWidget(m_next);
     row->addWidget(m_fixAll);
     return bar;
 }
@@ -162,6 +166,17 @@ QWidget *ProblemsPanel::makeDetail()
     row->addWidget(m_connect, 0, Qt::AlignTop);
     row->addWidget(m_fix, 0, Qt::AlignTop);
     return box;
+}
+
+void ProblemsPanel::showShortcutOf(const QAction *next)
+{
+    const auto follow = [this, next] {
+        const QString keys = next->shortcut().toString(QKeySequence::NativeText);
+        m_next->setText(keys.isEmpty() ? tr("Next problem")
+                                       : tr("Next problem (%1)").arg(withoutMnemonic(keys)));
+    };
+    connect(next, &QAction::changed, this, follow);
+    follow();
 }
 
 int ProblemsPanel::errorCount() const

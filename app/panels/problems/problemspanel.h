@@ -27,6 +27,9 @@ public:
     explicit ProblemsPanel(Workspace *workspace, QWidget *parent = nullptr);
     ~ProblemsPanel() override;
 
+    /// Names the shortcut of this action on the button “Next problem”.
+    void showShortcutOf(const QAction *next);
+
     [[nodiscard]] int errorCount() const;
     /// Warnings and hints.
     [[nodiscard]] int warningCount() const;
@@ -59,6 +62,7 @@ private:
     std::optional<QString> m_revealed; ///< the subject of the problem that was shown last
     QToolButton *m_errors = nullptr;
     QToolButton *m_warnings = nullptr;
+    QPushButton *m_next = nullptr;
     QPushButton *m_fixAll = nullptr;
     QPushButton *m_connect = nullptr;
     QPushButton *m_reveal = nullptr;

@@ -5,12 +5,12 @@
 #include "qml/diagram/drawing/diagramcolors.h"
 #include "qml/theme/theme.h"
 
+#include <QAbstractButton>
 #include <QApplication>
 #include <QFile>
 #include <QKeyEvent>
 #include <QLabel>
 #include <QProxyStyle>
-#include <QPushButton>
 
 #include <algorithm>
 
@@ -36,7 +36,7 @@ public:
             label && label->textFormat() == Qt::AutoText) {
             label->setTextFormat(Qt::PlainText);
         }
-        if (qobject_cast<QPushButton *>(widget) != nullptr) {
+        if (widget->inherits("QPushButton") || widget->inherits("QToolButton")) {
             widget->installEventFilter(this);
         }
     }
@@ -45,7 +45,7 @@ public:
     /// Enter presses the button that has the focus, whether or not it is a dialog's default.
     bool eventFilter(QObject *watched, QEvent *event) override
     {
-        auto *button = qobject_cast<QPushButton *>(watched);
+        auto *button = qobject_cast<QAbstractButton *>(watched);
         if (button != nullptr && event->type() == QEvent::KeyPress) {
             const auto *press = static_cast<QKeyEvent *>(event);
             if ((press->key() == Qt::Key_Return || press->key() == Qt::Key_Enter)

@@ -20,7 +20,7 @@ IdentityCommands::IdentityCommands(
     , m_run(run)
     , m_messages(messages)
 {
-    QAction *action = actions->add(u"castle.copyIdentity"_s, tr("Copy my age identit&y"));
+    QAction *action = actions->add(u"castle.copyIdentity"_s, tr("Copy my age ke&y"));
     describe(action,
         tr("Copies the key that decrypts your castles' secrets to the clipboard, so that you can "
            "store it safely"));
@@ -30,11 +30,11 @@ IdentityCommands::IdentityCommands(
 void IdentityCommands::askToKeepACopy()
 {
     tell(Message::Kind::Warning,
-        tr("An age identity (private key) was created for you and is stored only in %1. It "
+        tr("An age key was created for you and is stored only in %1. It "
            "decrypts the secrets of your castles: if you lose it, you lose those secrets. Keep a "
            "copy, for example in a password manager.")
             .arg(keyStoreName()),
-        {{u"copyIdentity"_s, tr("Copy the age &identity"), [this] { copy(); }}});
+        {{u"copyIdentity"_s, tr("Copy the age &key"), [this] { copy(); }}});
 }
 
 void IdentityCommands::copy()
@@ -60,7 +60,7 @@ void IdentityCommands::give(const Result<std::optional<Secret>> &identity)
         tell(Message::Kind::Error, identity.error().toString());
     } else if (!*identity) {
         tell(Message::Kind::Information,
-            tr("There is no age identity in %1 yet. Castello creates one when you connect to %2.")
+            tr("There is no age key in %1 yet. Castello creates one when you connect to %2.")
                 .arg(keyStoreName(), usualKind().title));
     } else {
         auto *copied = new QMimeData;
@@ -69,7 +69,7 @@ void IdentityCommands::give(const Result<std::optional<Secret>> &identity)
         copied->setData(u"x-kde-passwordManagerHint"_s, "secret");
         QGuiApplication::clipboard()->setMimeData(copied);
         tell(Message::Kind::Success,
-            tr("Your age identity is on the clipboard. Paste it in a safe place, then copy "
+            tr("Your age key is on the clipboard. Paste it in a safe place, then copy "
                "something else to clear the clipboard."));
     }
 }

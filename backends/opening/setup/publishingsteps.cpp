@@ -3,7 +3,6 @@
 #include "backends/opening/setup/publishingsteps.h"
 
 #include "model/base/text.h"
-#include "model/generate/flux/imageupdates.h"
 
 namespace castello {
 
@@ -31,15 +30,17 @@ SetupCheck publishingSteps(const Castle &castle)
             name};
         if (app.credentials.isEmpty()) {
             add(Text::tr("Container image"),
-                Text::tr("After the first push, make %1 public, or give the application a registry "
-                         "login.")
-                    .arg(imageName(app.image)));
+                Text::tr("After the first push, make the image of %1 public, or give the "
+                         "application a registry login.")
+                    .arg(name));
         }
     }
     if (castle.components.monitoring) {
         hosts << castle.components.monitoring->host;
     }
+    hosts << castle.components.gatewayApi.value_or(GatewayApi()).hosts;
     hosts.removeAll(QString());
+    hosts.removeDuplicates();
     if (!hosts.isEmpty()) {
         add(Text::tr("DNS record"),
             (traefik.isBehindTunnel  ? Text::tr("Point the DNS record of %1 at your tunnel.")

@@ -149,11 +149,33 @@ private Q_SLOTS:
         auto *host = find<QLineEdit>("field.host");
         host->selectAll();
         QTest::keyClicks(host, u"blog.tazlab.net"_s);
-        auto *apply = find<QAction>("applyField");
+        auto *apply = find<QPushButton>("applyField");
         QVERIFY(apply && apply->isVisible());
-        apply->trigger();
+        QTest::mouseClick(apply, Qt::LeftButton);
         QCOMPARE(workspace().session.castle().apps.value(u"blog"_s).host, u"blog.tazlab.net"_s);
         QVERIFY(!apply->isVisible());
+    }
+
+    void theProblemsShowTheKeyForTheNextOne()
+    {
+        workbench()->reveal(u"problems"_s);
+        const auto *next = find<QPushButton>("problemsNext");
+        QAction *action = m_stage->window->actionRegistry()->action(u"castle.nextProblem"_s);
+        CASTELLO_SAYS(next->text(), action->shortcut().toString(QKeySequence::NativeText));
+        action->setShortcut(Qt::Key_F8);
+        QCOMPARE(next->text(), u"Next problem (F8)"_s);
+        action->setShortcut({});
+        QCOMPARE(next->text(), u"Next problem"_s);
+    }
+
+    void enterDismissesAMessage()
+    {
+        auto *messages = m_stage->window->findChild<MessageArea *>();
+        messages->post({u"note"_s, Message::Kind::Information, u"Saved."_s, {}});
+        auto *close = find("note")->findChild<QWidget *>(u"closeMessage"_s);
+        QTRY_VERIFY(close->isVisible());
+        QTest::keyClick(close, Qt::Key_Return);
+        QCOMPARE(messages->findChild<QWidget *>(u"note"_s), nullptr);
     }
 
     void aMessageCoversNothingOfTheChecklist()

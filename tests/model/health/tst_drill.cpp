@@ -38,7 +38,7 @@ private Q_SLOTS:
             (QStringList {
                 u"etcd members: quorum held; 2 of 3 were up at the worst point; degraded for 1 min 30 s."_s,
                 u"blog: the application was unavailable for 30 s; 0 of 2 were up at the worst point; degraded for 1 min 30 s."_s,
-                u"Why applications were down: all their pods were on the failed machines. Kubernetes replaces such pods after five minutes, but a pod with a ReadWriteOnce volume waits for its machine."_s,
+                u"Reason for the downtime of blog: all pods of a Deployment were on the failed machines. Kubernetes replaces such pods after five minutes."_s,
                 u"Health check: reported the simulated failure after 12 s."_s,
                 u"End of the failure drill: everything was up 1 min 40 s after it started, in simulated time."_s}));
     }
@@ -53,6 +53,17 @@ private Q_SLOTS:
             u"blog: the simulated failure caused no downtime.\nHealth check: reported no new "
             u"problem during the simulated failure.\nEnd of the "
             u"failure drill: not everything");
+    }
+
+    void namesTheApplicationThatWaitsForItsVolume()
+    {
+        const QString report = drillReport({.isEndedEarly = true, .withOwnVolume = {u"blog"_s}},
+            {sampleAt(0s, 3, 2), sampleAt(5s, 2, 0), sampleAt(25s, 3, 2)},
+            {})
+                                   .join(u'\n');
+        CASTELLO_SAYS(report, u"you ended the failure early");
+        CASTELLO_SAYS(report, u"downtime of blog: a pod with a ReadWriteOnce volume waits");
+        QVERIFY(!report.contains(u"five minutes"));
     }
 
     void namesAddressesThatDependOnDhcp()

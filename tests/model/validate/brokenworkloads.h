@@ -167,6 +167,10 @@ void addBrokenWorkloads(const auto &row)
         u"backups-example"_s,
         u"components.backups = {target: 'nfs://nas.example.com:/a'}"_s,
         u"components.backups.target"_s);
+    row("backups to a loopback address",
+        u"backups-loopback"_s,
+        u"components.backups = {target: 'nfs://127.0.0.1:/a'}"_s,
+        u"components.backups.target"_s);
     row("backups without Longhorn",
         u"backups-longhorn"_s,
         u"components = {backups: {target: 'nfs://nas:/a'}}"_s,

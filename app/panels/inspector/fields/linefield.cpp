@@ -2,12 +2,14 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/panels/inspector/fields/linefield.h"
 
+#include "app/widgets/parts.h"
 #include "app/widgets/style/icons.h"
 
 #include <QHBoxLayout>
 #include <QKeyEvent>
 #include <QLineEdit>
 #include <QMenu>
+#include <QPushButton>
 #include <QToolButton>
 
 namespace castello {
@@ -57,11 +59,11 @@ void LineField::apply()
 void LineField::showApply(bool isShown)
 {
     if (isShown && m_apply == nullptr) {
-        m_apply
-            = m_line->addAction(icon(u"check"_s, IconTint::Accent), QLineEdit::TrailingPosition);
-        m_apply->setObjectName(u"applyField"_s);
-        m_apply->setText(tr("Apply (Enter)"));
-        connect(m_apply, &QAction::triggered, this, &LineField::apply);
+        m_apply = newButton(u"applyField"_s, tr("Apply"), u"primary"_s);
+        m_apply->setToolTip(tr("Apply (Enter)"));
+        m_apply->setFocusPolicy(Qt::NoFocus);
+        static_cast<QBoxLayout *>(layout())->insertWidget(1, m_apply);
+        connect(m_apply, &QPushButton::clicked, this, &LineField::apply);
     }
     if (m_apply != nullptr) {
         m_apply->setVisible(isShown);

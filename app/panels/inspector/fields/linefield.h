@@ -6,9 +6,9 @@
 
 #include <functional>
 
-class QAction;
 class QLineEdit;
 class QMenu;
+class QPushButton;
 
 namespace castello {
 
@@ -38,7 +38,7 @@ private:
     bool m_isList;
     QStringList m_suggestions;
     QLineEdit *m_line;
-    QAction *m_apply = nullptr; ///< created at the first edit
+    QPushButton *m_apply = nullptr; ///< created at the first edit
     QMenu *m_menu = nullptr; ///< only with suggestions
     std::function<void()> m_openChooser;
 };

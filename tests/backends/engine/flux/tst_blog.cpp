@@ -236,10 +236,11 @@ private Q_SLOTS:
     {
         Castle castle = blogCastle();
         castle.apps.insert(u"wiki"_s, App {.image = u"wiki:1"_s, .host = u"wiki.tazlab.net"_s});
+        castle.components.gatewayApi.emplace().hosts = {kHost, u"api.tazlab.net"_s};
         const QList<SetupRow> rows = publishingSteps(castle).rows;
         const auto dns = std::ranges::find(rows, u"DNS record"_s, &SetupRow::label);
         QVERIFY(dns != rows.cend());
-        CASTELLO_SAYS(dns->text, kHost + u", wiki.tazlab.net"_s);
+        CASTELLO_SAYS(dns->text, kHost + u", wiki.tazlab.net, api.tazlab.net at"_s);
     }
 
     void theChecklistNamesWhatIsLeft()
@@ -248,7 +249,7 @@ private Q_SLOTS:
         for (const SetupRow &row : publishingSteps(blogCastle()).rows) {
             text += row.text;
         }
-        for (const QString &part : {kHost, u"ports 80 and 443"_s, kImage + u" public"_s}) {
+        for (const QString &part : {kHost, u"ports 80 and 443"_s, u"image of site public"_s}) {
             CASTELLO_SAYS(text, part);
         }
     }
