@@ -130,7 +130,8 @@ class Installer(unittest.TestCase):
         self.call(*WINDOWS, "identity", "new")
         recipient = self.call(*WINDOWS, "identity", "show")
         self.call(*WINDOWS, "new", windows_path(INSTALLED / "bin/mine.castle.yaml"))
-        self.call(*WINDOWS, "lab", "add-vm", "100", "keeps-the-lab-running")
+        shutil.copy(SOURCE / "resources/samples/tazlab.castle.yaml", self.folder)
+        self.call(*WINDOWS, "plan", "tazlab.castle.yaml", "--provider", "lab", code=2)  # leaves the lab running
         folders = (self.folder / "from Windows", PROFILE / "AppData/Local/castello")
         before = [files_in(folder) for folder in folders]
         self.uninstall()
