@@ -115,9 +115,8 @@ Async<void> exchangeMessages(
     }
 }
 
-} // namespace
-
-GrpcTask<void> runGrpcCall(TalosConnectionPointer connection, GrpcCall call, std::stop_token stop)
+GrpcTask<void> connectAndCall(
+    TalosConnectionPointer connection, GrpcCall call, bool mayReconnect, std::stop_token stop)
 {
     const QString server = connection->endpoint.host;
     CallDeadline deadline(connection->patience, call, stop);
@@ -164,11 +163,23 @@ GrpcTask<void> runGrpcCall(TalosConnectionPointer connection, GrpcCall call, std
     } else if (!wasSent) { // grpc++ does not say why a handshake failed
         const auto finding
             = co_await probeTalosTls(connection->entry, *dialled, server, kProbePatience, stop);
+        // The server is healthy, and nothing was sent. Debian's grpc++ 1.51 sometimes gives up a
+        // good connection, because it reads errno too late: github.com/grpc/grpc/pull/35064.
+        if (mayReconnect && finding && !finding->trouble) {
+            co_return co_await connectAndCall(connection, call, false, stop);
+        }
         why = {finding ? finding->trouble.value_or(why.error) : finding.error()};
     } else if (!end.isConnectionLost) {
         why = explainStatus(end.status, end.message, server, effect);
     }
     co_return std::unexpected(std::move(why));
+}
+
+} // namespace
+
+GrpcTask<void> runGrpcCall(TalosConnectionPointer connection, GrpcCall call, std::stop_token stop)
+{
+    return connectAndCall(std::move(connection), std::move(call), true, std::move(stop));
 }
 
 Error garbledAnswer(const TalosConnection &connection, Effect effect)

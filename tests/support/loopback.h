@@ -29,7 +29,9 @@ private:
 class Relay : public QObject
 {
 public:
-    explicit Relay(quint16 target)
+    /// Closes the `dropped` connections at once. The first connection has the number 1.
+    explicit Relay(quint16 target, QList<int> dropped = {})
+        : m_dropped(std::move(dropped))
     {
         m_server.listen(QHostAddress::LocalHost);
         connect(&m_server, &QTcpServer::newConnection, this, [this, target] { relay(target); });
@@ -47,6 +49,10 @@ private:
     void relay(quint16 target)
     {
         QTcpSocket *near = m_server.nextPendingConnection();
+        if (m_dropped.contains(++m_connections)) {
+            near->abort();
+            return;
+        }
         auto *far = new QTcpSocket(near);
         far->connectToHost(QHostAddress::LocalHost, target);
         connect(near, &QTcpSocket::readyRead, far, [near, far] { far->write(near->readAll()); });
@@ -55,6 +61,8 @@ private:
         connect(far, &QTcpSocket::disconnected, near, &QTcpSocket::disconnectFromHost);
     }
 
+    QList<int> m_dropped;
+    int m_connections = 0;
     QTcpServer m_server;
 };
 

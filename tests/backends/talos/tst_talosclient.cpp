@@ -48,6 +48,7 @@ private Q_SLOTS:
     void distrust();
     void cutInMidCall_data();
     void cutInMidCall();
+    void aFailedConnectionToAHealthyServerIsTriedOnceMore();
     void aBrokenSocketCountsWhileTheChannelStillSeemsReady();
     void presence_data();
     void presence();
@@ -489,6 +490,20 @@ void TestTalosClient::cutInMidCall()
         QTEST(end.error().code, "code");
     };
     isChange ? check(client.bootstrap({})) : check(client.etcdMembers({}));
+}
+
+void TestTalosClient::aFailedConnectionToAHealthyServerIsTriedOnceMore()
+{
+    const auto server = running([](const QByteArray &, const QByteArray &) {
+        return GrpcReply {.status = 7, .text = "the server's answer"};
+    });
+    const Relay failsTwice(server.port(), {1, 3}); // the second connection is the TLS probe
+    QCOMPARE(codeOf(await(clientOf(failsTwice.port()).bootstrap({}))), ErrorCode::Unreachable);
+    QCOMPARE(server.calls().size(), 0);
+
+    const Relay failsOnce(server.port(), {1});
+    QCOMPARE(codeOf(await(clientOf(failsOnce.port()).bootstrap({}))), ErrorCode::PermissionDenied);
+    QCOMPARE(server.calls().size(), 1);
 }
 
 void TestTalosClient::aBrokenSocketCountsWhileTheChannelStillSeemsReady()
