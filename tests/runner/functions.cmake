@@ -79,7 +79,7 @@ function(castello_add_test_command name)
         if(shard EQUAL 2)
             list(APPEND ARG_COMMAND ${ARG_SWEEP})
         endif()
-        add_test(NAME ${entry} COMMAND Python3::Interpreter -BS ${CMAKE_CURRENT_FUNCTION_LIST_DIR}/launcher.py
+        add_test(NAME ${entry} COMMAND ${Python3_EXECUTABLE} -BS ${CMAKE_CURRENT_FUNCTION_LIST_DIR}/launcher.py
             ${CMAKE_BINARY_DIR} ${entry} ${ARG_COMMAND})
         set_tests_properties(${entry} PROPERTIES SKIP_RETURN_CODE 77 ${ARG_PROPERTIES})
         set_property(TEST ${entry} APPEND PROPERTY ENVIRONMENT CASTELLO_SHARD=${shard}/${ARG_SHARDS})
