@@ -60,8 +60,9 @@ Result<void> launch(const QString &stateFolder, const LabProgram &program)
 #ifdef Q_OS_WIN
     process.setCreateProcessArgumentsModifier([](QProcess::CreateProcessArguments *arguments) {
         // In our console, the lab would end with Ctrl+C or with that console.
-        arguments->flags |= CREATE_NO_WINDOW;
+        arguments->flags |= DETACHED_PROCESS;
         // With our handles, it would keep a pipe open, and `castello deploy | more` would not end.
+        // Wine also copies the standard handles to a process with CREATE_NO_WINDOW.
         arguments->inheritHandles = false;
         arguments->startupInfo->dwFlags &= ~DWORD(STARTF_USESTDHANDLES);
     });
