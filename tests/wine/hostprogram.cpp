@@ -2,7 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 //
 // As NAME.exe under Wine, this runs the Linux program NAME and passes on its output and exit code.
-// Wine can start a Linux program, but cannot wait for it or connect it to a Windows pipe.
+// It has no input. Wine can start a Linux program, but cannot wait for it or connect it to a
+// Windows pipe.
 #include <QCoreApplication>
 #include <QFile>
 #include <QProcessEnvironment>
@@ -25,9 +26,14 @@ QByteArray forLinux(const QString &word)
     const qsizetype start = word.indexOf(drive);
     const auto convert = std::bit_cast<char *(*)(const wchar_t *)>(
         GetProcAddress(GetModuleHandleW(L"kernel32"), "wine_get_unix_file_name"));
-    return start < 0 ? word.toUtf8()
-                     : word.first(start).toUtf8() + convert(qUtf16Printable(word.sliced(start, 3)))
-            + '/' + QDir::fromNativeSeparators(word.sliced(start + 3)).toUtf8();
+    if (start < 0) {
+        return word.toUtf8();
+    }
+    // OpenSSL would take the text before a colon for the scheme of a URI.
+    const QByteArray root = QByteArray(convert(qUtf16Printable(word.sliced(start, 3))))
+                                .replace("dosdevices/c:", "drive_c");
+    return word.first(start).toUtf8() + root + '/'
+        + QDir::fromNativeSeparators(word.sliced(start + 3)).toUtf8();
 }
 
 void copyTo(FILE *stream, const QString &path)
@@ -51,7 +57,7 @@ int main(int argc, char **argv)
         "--chdir",
         forLinux(QDir::currentPath())};
     const QStringList variables = QProcessEnvironment::systemEnvironment().toStringList().filter(
-        QRegularExpression(u"^(GIT_|HOME=)"_s));
+        QRegularExpression(u"^(GIT_|HOME=|KUBECONFIG=)"_s));
     for (const QString &word : variables + QStringList {QCoreApplication::applicationName()}
             + QCoreApplication::arguments().sliced(1)) {
         words << forLinux(word);

@@ -42,7 +42,7 @@ windows_here() {
     start_wine
     case ${1:-} in
     test)
-        WINEPATH="Z:$prefix/bin;Z:$bin" QT_QPA_FONTDIR=Z:/usr/share/fonts/truetype/dejavu default_preset=windows test_here "${@:2}"
+        WINEPATH="Z:$prefix/bin;Z:$bin" default_preset=windows test_here "${@:2}"
         ;;
     castello)
         cd "$CASTELLO_CWD"

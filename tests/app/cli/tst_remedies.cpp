@@ -3,6 +3,7 @@
 #include "app/cli/arguments.h"
 #include "app/cli/commandhelp.h"
 #include "backends/opening/opensite.h"
+#include "tests/support/platform.h"
 #include "tests/support/sourcetree.h"
 
 #include <QRegularExpression>
@@ -58,8 +59,10 @@ private Q_SLOTS:
     {
         const SuggestedCommand command {
             Suggestion::Restart, {u"my lab.castle.yaml"_s, u"lab"_s}, {u"a;b"_s}};
+        const QChar quote = test::kIsWindows ? u'"' : u'\'';
         QCOMPARE(Remedy(u"Run"_s, command).after(u"It is down"_s),
-            u"It is down. Run: “castello restart 'my lab.castle.yaml' 'a;b' --provider lab”"_s);
+            u"It is down. Run: “castello restart 'my lab.castle.yaml' 'a;b' --provider lab”"_s
+                .replace(u'\'', quote));
     }
 
     /// A text does not know the target, so the command that it spells out would address another

@@ -3,6 +3,7 @@
 #include "app/widgets/style/appstyle.h"
 #include "app/window/files/autosave.h"
 #include "app/window/files/savedcastle.h"
+#include "tests/support/platform.h"
 #include "tests/support/sample.h"
 #include "tests/support/timeouts.h"
 #include "tests/support/windowstage.h"
@@ -330,6 +331,9 @@ void TestCastleFiles::whatCannotBeSavedCanBeSavedElsewhere()
     edit();
     const QByteArray text = m_stage->window->workspace()->session.text();
     QVERIFY(QDir(folder).removeRecursively());
+    if (test::kIsWindows && QFileInfo::exists(folder)) {
+        QSKIP("Wine keeps a deleted folder for as long as the window watches it");
+    }
     m_stage->window->actionRegistry()->action(u"file.save"_s)->trigger();
     QVERIFY(m_stage->window->findChild<QWidget *>(u"fileProblem"_s));
     QVERIFY(m_stage->window->workspace()->session.isModified());

@@ -159,9 +159,10 @@ private Q_SLOTS:
         const QByteArray added = "# mine\nother: {client-certificate-data: "
             + stranger->certificate.toBase64() + ", client-key-data: c2VjcmV0}\n";
         QVERIFY(writeWhole(stage.path, exported + added));
-        const QString id = u"certificate/"_s + stage.path;
+        const QString shown = QDir::toNativeSeparators(stage.path);
+        const QString id = u"certificate/"_s + shown;
         stage.report = stage.lookOnce().report;
-        QCOMPARE(stage.item(id).name, stage.path);
+        QCOMPARE(stage.item(id).name, shown);
         QCOMPARE(stage.item(id).state, before);
 
         CASTELLO_SAYS(stage.keep().value(0).words, u"renewed");
@@ -200,7 +201,8 @@ private Q_SLOTS:
         UpkeepStage stage;
         QVERIFY(stage.wait(keepKubeconfig(stage.site, Secret(stage.kubeconfigOf(350)), {})));
         QVERIFY(QFile::remove(stage.site->stateFolder + u"/exports.json"_s));
-        CASTELLO_SAYS(stage.keep().value(0).words, u"kubernetes/kubeconfig.sops.yaml was renewed");
+        CASTELLO_SAYS(stage.keep().value(0).words,
+            QDir::toNativeSeparators(u"kubernetes/kubeconfig.sops.yaml was renewed"_s));
         QVERIFY(exportedConfigs(stage.site->stateFolder).first() > daysAgo(-360));
         QVERIFY(stage.files()
                 .value(u"infrastructure/kubernetes/kubeconfig.sops.yaml"_s)

@@ -5,6 +5,7 @@
 #include "tests/backends/git/person.h"
 #include "tests/support/await.h"
 
+#include <QRegularExpression>
 #include <QTest>
 
 namespace tst_worktree {
@@ -81,6 +82,10 @@ void TestWorkTree::keepsFilesInAClone()
     anna.change({{u"README.md"_s, "Ours.\n"}, {u"castles/a.castle.yaml"_s, "a: 0\n"}});
     const QString clone = m_folder->filePath(u"clone"_s);
     QProcess::execute(u"git"_s, {u"clone"_s, u"-q"_s, m_remote, clone});
+    // Under Wine, Git is a Linux program, and has recorded the Linux path of the remote.
+    QString config = QString::fromUtf8(contentOf(clone + u"/.git/config"_s));
+    config.replace(QRegularExpression(u"url = .*"_s), u"url = "_s + m_remote);
+    QVERIFY(writeFile(clone + u"/.git/config"_s, config.toUtf8()));
     m_tree.folder = clone + u"/castles"_s;
     QVERIFY(!compare({kFiles.first()}).isNeeded());
     QVERIFY(writeFile(m_tree.folder + u"/a.castle.yaml"_s, "a: 1\n"));

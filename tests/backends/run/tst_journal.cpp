@@ -165,11 +165,12 @@ void TestJournal::secondRunIsRefused()
 
 void TestJournal::lockOfADeadProcessIsTakenOver()
 {
-    // Every lock file of a killed process looks like this; no process has this number.
-    QFile lock(path(u"run.lock"_s));
-    QVERIFY(lock.open(QIODevice::WriteOnly));
-    lock.write("4194999\ntst_journal\n" + QSysInfo::machineHostName().toLocal8Bit() + "\n\n\n");
-    lock.close();
+    QByteArray lock;
+    if (const auto journal = opened()) {
+        lock = test::contentOf(path(u"run.lock"_s));
+    }
+    // The first line is the process ID. No process has this one.
+    QVERIFY(test::writeFile(path(u"run.lock"_s), "4194999" + lock.sliced(lock.indexOf('\n'))));
     QVERIFY(opened());
 }
 

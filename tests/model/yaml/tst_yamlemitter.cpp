@@ -12,6 +12,7 @@
 #include <QProcess>
 #include <QRegularExpression>
 #include <QStandardPaths>
+#include <QTemporaryFile>
 #include <QTest>
 
 namespace tst_yamlemitter {
@@ -298,16 +299,17 @@ void TestYamlEmitter::anotherReaderGetsTheSameStrings()
     }
     for (const YamlStyle &style :
         {YamlStyle {}, YamlStyle {.indent = 4}, YamlStyle {.indentSequences = false}}) {
+        QTemporaryFile file;
+        QVERIFY(file.open());
+        file.write(emitYaml(YamlValue::mapping({{u"values"_s, values}, {u"keys"_s, keys}}), style));
+        file.close();
         QProcess reader;
         reader.start(python,
             {u"-c"_s,
                 u"import json, sys, yaml\n"
-                "read = yaml.safe_load(sys.stdin.buffer)\n"
-                "print(json.dumps([[v['value'] for v in read['values']], list(read['keys'])]))"_s});
-        QVERIFY(reader.waitForStarted());
-        reader.write(
-            emitYaml(YamlValue::mapping({{u"values"_s, values}, {u"keys"_s, keys}}), style));
-        reader.closeWriteChannel();
+                "read = yaml.safe_load(open(sys.argv[1], 'rb'))\n"
+                "print(json.dumps([[v['value'] for v in read['values']], list(read['keys'])]))"_s,
+                file.fileName()});
         QVERIFY(reader.waitForFinished(60000));
         QVERIFY2(reader.exitCode() == 0, reader.readAllStandardError().constData());
         const QJsonArray read = QJsonDocument::fromJson(reader.readAllStandardOutput()).array();

@@ -81,7 +81,7 @@ private Q_SLOTS:
         QVERIFY(QFile(folder.filePath(u"health"_s)).open(QIODevice::WriteOnly));
         HealthRecords records(folder.path());
         QCOMPARE(records.keepEvents({eventAt(1)}, kNow).size(), 1);
-        QVERIFY(records.trouble()->message.contains(folder.path()));
+        QVERIFY(records.trouble()->message.contains(QDir::toNativeSeparators(folder.path())));
     }
 };
 

@@ -330,7 +330,8 @@ private Q_SLOTS:
         QCOMPARE(stage.move({}, kCloud), QString());
         stage.at({});
         CASTELLO_SAYS(stage.plan(Plan::Purpose::Deploy)->value().plan.noteTexts().join(u'\n'),
-            u"stored in another cluster, according to at-cloud/bootstrap/volumes.yaml");
+            QDir::toNativeSeparators(
+                u"stored in another cluster, according to at-cloud/bootstrap/volumes.yaml"_s));
     }
 
     void aHintNamesTheReplicasOwnList()
