@@ -19,6 +19,7 @@ add_subdirectory(released)
 add_subdirectory(fuzz)
 if(LINUX) # ./dev, its benchmarks and the programs of ./dev conformance run only on Linux
     castello_add_python_test(gates/tst_tidy)
+    castello_add_python_test(gates/tst_crosssyntax)
     castello_add_python_test(gates/tst_dialect)
     castello_add_python_test(runner/tst_runner DEPENDS tests_lab)
     castello_add_python_test(runner/tst_repeatable DEPENDS tests_engine tests_proxmox)

@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 # shellcheck shell=bash disable=SC2154,SC2164 # ./dev sources this file, sets the variables and stops at an error
 #
-# `./dev check`: format, licences, spelling, linters, translations and layering.
+# `./dev check`: format, licences, spelling, linters, translations, layering, and the syntax for Windows and macOS.
 
 # Those that Debian lacks, in the versions of tests/gates/requirements.txt.
 install_python_tools() {
@@ -68,6 +68,7 @@ check_build() {
     check_one "QML (qmllint)" cmake --build --preset dev --target all_qmllint
     check_one "layering and wording" ctest --preset dev -R "tst_(layering|providerwords|wording)$"
     check_one "C++ of the last day (clang-tidy)" tidy
+    check_one "C++ for Windows and macOS (crosssyntax.py)" cross_syntax
 }
 
 # Every check runs, and all findings are shown. Those that need no build run beside the build, whose first steps use one core.

@@ -15,6 +15,8 @@ LIBCPP = (
     "ABI_NAMESPACE=__1", "ABI_VERSION=1", "HARDENING_MODE=_LIBCPP_HARDENING_MODE_NONE", "PSTL_BACKEND_SERIAL", "HAS_FILESYSTEM",
     "HAS_LOCALIZATION", "HAS_MONOTONIC_CLOCK", "HAS_RANDOM_DEVICE", "HAS_TERMINAL", "HAS_THREADS", "HAS_UNICODE", "HAS_WIDE_CHARACTERS",
 )
+# Debian's Qt lacks this header. Qt's other headers need it only for the names of these Windows types.
+WINDOWS_HANDLES = ("HBITMAP", "HDC", "HICON", "HMONITOR", "HRGN", "HWND")
 
 
 def library_flags(folder: Path) -> list[str]:
@@ -34,6 +36,8 @@ def library_flags(folder: Path) -> list[str]:
         copy.parent.mkdir(exist_ok=True)
         text = re.sub(rf"(QT_FEATURE_({LINUX_FEATURES})) 1", r"\1 -1", (qt / name).read_text())
         copy.write_text(re.sub(r"#define QT_(VISIBILITY_AVAILABLE|REDUCE_RELOCATIONS).*", "", text) + "\n#define QT_NO_OPENGL\n")
+    handles = "".join(f"using {name} = struct {name}__ *;\n" for name in WINDOWS_HANDLES)
+    (folder / "common/QtGui/qwindowdefs_win.h").write_text(handles)
     return flags
 
 
@@ -45,7 +49,7 @@ def windows_compiler() -> list[str]:
 def macos_compiler() -> list[str]:
     package = importlib.util.find_spec("ziglang")
     if package is None or package.origin is None:
-        raise SystemExit("The Python package ziglang is missing. Run ./dev soak, which installs it.")
+        raise SystemExit("The Python package ziglang is missing. Run ./dev check, which installs it.")
     zig = Path(package.origin).parent
     folders = ("libcxx/include", "libcxxabi/include", "include", "libc/include/any-darwin-any")
     return [str(zig / "zig"), "clang", "-target", "arm64-apple-macos14", "-nostdinc", "-fpch-instantiate-templates",

@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """Compiles for Windows and macOS with -fsyntax-only: the units with platform code and those that changed, or --all.
 
-A unit is what the build compiles at once, usually a folder. Run by ./dev soak, in the top folder, after the dev build.
+A unit is what the build compiles at once, usually a folder. ./dev check and ./dev soak run it in the top folder, after the dev build.
 """
 
 import argparse
