@@ -64,7 +64,7 @@ QString addressesLine(const Vitals &before, const Vitals &after)
               .arg(moved.join(", "_L1));
 }
 
-QStringList outageLines(const Drill &drill, const QList<Vitals> &samples)
+QStringList outageLines(const QList<Vitals> &samples)
 {
     QStringList waiting;
     QStringList replaced;
@@ -73,7 +73,7 @@ QStringList outageLines(const Drill &drill, const QList<Vitals> &samples)
         const auto isDown
             = [which](const Vitals &sample) { return !sample.gauges.value(which).isServing(); };
         if (gauge.kind == Gauge::Kind::Application && std::ranges::any_of(samples, isDown)) {
-            (drill.withOwnVolume.contains(gauge.name) ? waiting : replaced) << gauge.name;
+            (gauge.hasOwnVolume ? waiting : replaced) << gauge.name;
         }
     }
     QStringList lines;
@@ -120,7 +120,8 @@ Vitals vitalsFromJson(const QJsonObject &json)
             vitals.gauges.append({Gauge::Kind(kind),
                 gauge[u"name"].toString(),
                 gauge[u"up"].toInt(),
-                gauge[u"wanted"].toInt()});
+                gauge[u"wanted"].toInt(),
+                gauge[u"hasOwnVolume"].toBool()});
         }
     }
     for (const QJsonValue machine : json[u"machines"].toArray()) {
@@ -179,7 +180,7 @@ QStringList drillReport(const Drill &drill,
         lines << samples.first().gauges.at(which).title() + u": "_s + courseOf(samples, which);
     }
     if (drill.kind <= Drill::Kind::Crash) {
-        lines << outageLines(drill, samples);
+        lines << outageLines(samples);
     }
     lines << (named
             ? Text::tr("Health check: reported the simulated failure after %1.")

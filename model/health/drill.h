@@ -19,7 +19,6 @@ struct Drill
     QString target {}; ///< a host or a machine; of Dhcp and LostEtcd none
     std::chrono::seconds duration {120}; ///< until the lab puts it right, by its clock
     bool isEndedEarly = false;
-    QStringList withOwnVolume {}; ///< the applications that have a ReadWriteOnce volume
 };
 
 /// How many of something are up.
@@ -30,6 +29,7 @@ struct Gauge
     QString name {}; ///< of an application
     int up = 0;
     int wanted = 0;
+    bool hasOwnVolume = false; ///< one of the application's pods has a ReadWriteOnce volume
 
     /// Whether it does its job: etcd has its quorum, anything else one that is up.
     [[nodiscard]] bool isServing() const

@@ -103,6 +103,7 @@ QWidget *DrillPanel::newProgressPage()
     m_events->setFilter([](int) { return false; });
     m_events->setPlaceholder(tr("No events yet."));
     m_events->horizontalHeader()->hide();
+    m_events->setTextElideMode(Qt::ElideMiddle); // the name is at the end of a long subject
     m_events->hideColumn(EventsModel::MessageColumn);
     return newFrame(
         {}, newColumn({newRow({{m_title, 1}, m_end}, 8, {10, 4, 8, 4}), {m_events, 1}}, 0));
@@ -150,11 +151,6 @@ void DrillPanel::start()
         kind == Drill::Kind::Dhcp           ? 1min
             : kind == Drill::Kind::LostEtcd ? 3min
                                             : watchable};
-    for (const auto &[name, app] : m_workspace->session.castle().apps.asKeyValueRange()) {
-        if (std::ranges::contains(app.volumes, AccessMode::ReadWriteOnce, &AppVolume::accessMode)) {
-            m_drill.withOwnVolume << name;
-        }
-    }
     m_endEarly = {};
     DrillOrder order {
         m_drill, {}, m_workspace->session.castle().apps.keys(), m_endEarly.get_token()};

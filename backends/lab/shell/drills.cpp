@@ -33,6 +33,16 @@ QJsonObject gaugeJson(const QString &kind, qsizetype up, qsizetype wanted, const
     return {{u"kind"_s, kind}, {u"name"_s, name}, {u"up"_s, up}, {u"wanted"_s, wanted}};
 }
 
+bool hasOwnVolume(const KubernetesCluster &kubernetes, const QString &space, const QString &app)
+{
+    const auto isOwn = [&](const QString &claim) {
+        return kubernetes.claims() && !kubernetes.claims()->value(space + u'/' + claim).isShared;
+    };
+    return std::ranges::any_of(kubernetes.pods(), [&](const Pod &pod) {
+        return pod.space == space && pod.app == app && std::ranges::any_of(pod.claims, isOwn);
+    });
+}
+
 QJsonArray gaugesOf(
     const TalosCluster &cluster, bool hasEtcd, const QStringList &up, const QJsonArray &spaces)
 {
@@ -55,7 +65,9 @@ QJsonArray gaugesOf(
     };
     const auto addApplication
         = [&](const QString &name, const QString &space, const QString &app, int wanted) {
-              gauges << gaugeJson(u"application"_s, countPods(space, app), wanted, name);
+              QJsonObject gauge = gaugeJson(u"application"_s, countPods(space, app), wanted, name);
+              gauge[u"hasOwnVolume"] = hasOwnVolume(cluster.kubernetes, space, app);
+              gauges << gauge;
           };
     for (const QJsonValue space : spaces) {
         for (const QJsonObject &it :

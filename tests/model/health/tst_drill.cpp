@@ -57,10 +57,9 @@ private Q_SLOTS:
 
     void namesTheApplicationThatWaitsForItsVolume()
     {
-        const QString report = drillReport({.isEndedEarly = true, .withOwnVolume = {u"blog"_s}},
-            {sampleAt(0s, 3, 2), sampleAt(5s, 2, 0), sampleAt(25s, 3, 2)},
-            {})
-                                   .join(u'\n');
+        QList<Vitals> samples {sampleAt(0s, 3, 2), sampleAt(5s, 2, 0), sampleAt(25s, 3, 2)};
+        samples.first().gauges.last().hasOwnVolume = true;
+        const QString report = drillReport({.isEndedEarly = true}, samples, {}).join(u'\n');
         CASTELLO_SAYS(report, u"you ended the failure early");
         CASTELLO_SAYS(report, u"downtime of blog: a pod with a ReadWriteOnce volume waits");
         QVERIFY(!report.contains(u"five minutes"));
