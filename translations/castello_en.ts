@@ -6927,10 +6927,6 @@ The key is added to ~/.ssh/known_hosts, and Flux will trust it too.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>%1 of %2 ready</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>Progress of the set-up</source>
         <translation type="unfinished"></translation>
     </message>
@@ -7002,6 +6998,10 @@ The key is added to ~/.ssh/known_hosts, and Flux will trust it too.</source>
         <source>Flux needs this key to access the workloads repository.</source>
         <translation type="unfinished"></translation>
     </message>
+    <message>
+        <source>Last check: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
     <name>castello::SetupStatus</name>
@@ -7033,6 +7033,10 @@ The key is added to ~/.ssh/known_hosts, and Flux will trust it too.</source>
     </message>
     <message>
         <source>The checks start when the castle is saved.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 of %2 ready</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -16324,10 +16328,6 @@ The key is added to ~/.ssh/known_hosts, and Flux will trust it too.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Creates a simulated VM that is not managed by Castello. Use it to see that a deploy or destroy leaves other VMs alone.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>Clone a VM in the lab</source>
         <translation type="unfinished"></translation>
     </message>
@@ -19787,6 +19787,10 @@ The key is added to ~/.ssh/known_hosts, and Flux will trust it too.</source>
     </message>
     <message>
         <source>After the first push, make the image of %1 public, or give the application a registry login.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Creates a simulated VM that is not managed by Castello. Use it to see that a deploy or destroy leaves other VMs alone. A new lab gets its hosts with the first plan.</source>
         <translation type="unfinished"></translation>
     </message>
 </context>

@@ -6938,10 +6938,6 @@ La chiave viene aggiunta a ~/.ssh/known_hosts e sarà attendibile anche per Flux
         <translation>Non riuscito</translation>
     </message>
     <message>
-        <source>%1 of %2 ready</source>
-        <translation>pronti: %1 su %2</translation>
-    </message>
-    <message>
         <source>Progress of the set-up</source>
         <translation>Avanzamento della configurazione</translation>
     </message>
@@ -7013,6 +7009,10 @@ La chiave viene aggiunta a ~/.ssh/known_hosts e sarà attendibile anche per Flux
         <source>Flux needs this key to access the workloads repository.</source>
         <translation>Flux usa questa chiave per accedere al repository dei workload.</translation>
     </message>
+    <message>
+        <source>Last check: %1</source>
+        <translation>All&apos;ultimo controllo, %1</translation>
+    </message>
 </context>
 <context>
     <name>castello::SetupStatus</name>
@@ -7045,6 +7045,10 @@ La chiave viene aggiunta a ~/.ssh/known_hosts e sarà attendibile anche per Flux
     <message>
         <source>The checks start when the castle is saved.</source>
         <translation>Le verifiche iniziano quando il castello è salvato.</translation>
+    </message>
+    <message>
+        <source>%1 of %2 ready</source>
+        <translation>pronti: %1 su %2</translation>
     </message>
 </context>
 <context>
@@ -16338,10 +16342,6 @@ La chiave viene aggiunta a ~/.ssh/known_hosts e sarà attendibile anche per Flux
         <translation>Aggiungi al laboratorio una VM non gestita</translation>
     </message>
     <message>
-        <source>Creates a simulated VM that is not managed by Castello. Use it to see that a deploy or destroy leaves other VMs alone.</source>
-        <translation>Crea una VM simulata non gestita da Castello. Serve a verificare che un deploy o una distruzione non tocchino le altre VM.</translation>
-    </message>
-    <message>
         <source>Clone a VM in the lab</source>
         <translation>Clona una VM nel laboratorio</translation>
     </message>
@@ -19802,6 +19802,10 @@ La chiave viene aggiunta a ~/.ssh/known_hosts e sarà attendibile anche per Flux
     <message>
         <source>After the first push, make the image of %1 public, or give the application a registry login.</source>
         <translation>Dopo il primo push, rendi pubblica l&apos;immagine di %1, oppure assegna all&apos;applicazione le credenziali del registro.</translation>
+    </message>
+    <message>
+        <source>Creates a simulated VM that is not managed by Castello. Use it to see that a deploy or destroy leaves other VMs alone. A new lab gets its hosts with the first plan.</source>
+        <translation>Crea una VM simulata non gestita da Castello. Serve a verificare che un deploy o una distruzione non tocchino le altre VM. Un nuovo laboratorio riceve i suoi host con il primo piano.</translation>
     </message>
 </context>
 <context>

@@ -17,6 +17,7 @@ SetupStatus::SetupStatus(DocumentSession *session, RunController *run, QObject *
     const auto checkQuietly = [this] { check(false); };
     connect(m_access, &SiteAccess::castleChanged, this, [this] {
         m_checks.clear();
+        m_lastProgress.clear();
         check(false);
     });
     connect(m_access, &SiteAccess::documentChanged, this, checkQuietly);
@@ -38,6 +39,11 @@ int SetupStatus::readyCount() const
 int SetupStatus::stepCount() const
 {
     return int(std::ranges::count_if(m_checks, &SetupCheck::isStep));
+}
+
+QString SetupStatus::progress() const
+{
+    return tr("%1 of %2 ready").arg(readyCount()).arg(stepCount());
 }
 
 QString SetupStatus::title() const
@@ -85,7 +91,9 @@ SetupCheck SetupStatus::checkCastleFile() const
 void SetupStatus::check(bool isRequested)
 {
     m_job.abandon();
-    m_isChecked = false;
+    if (std::exchange(m_isChecked, false) && !m_checks.isEmpty()) {
+        m_lastProgress = progress();
+    }
     const bool isWanted = m_isWatched && !m_access->target().isLab();
     auto site = isWanted ? m_access->livingSite() : std::unexpected(Error());
     const auto before = std::exchange(m_checks, {{SetupTopic::CastleFile, checkCastleFile()}});

@@ -26,6 +26,10 @@ public:
     [[nodiscard]] bool isChecking() const { return m_job.isOn(); }
     /// Whether the results are those of the castle as it is now.
     [[nodiscard]] bool isChecked() const { return m_isChecked; }
+    /// Translated: “5 of 7 ready”.
+    [[nodiscard]] QString progress() const;
+    /// The progress before an edit made the results outdated. Empty if there were none.
+    [[nodiscard]] QString lastProgress() const { return m_lastProgress; }
     /// Translated: “Set up for AWS”.
     [[nodiscard]] QString title() const;
 
@@ -45,6 +49,7 @@ private:
     QMap<SetupTopic, SetupCheck> m_checks;
     bool m_isWatched = false;
     bool m_isChecked = false;
+    QString m_lastProgress;
     SideJob m_job;
 };
 

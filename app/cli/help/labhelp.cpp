@@ -96,7 +96,8 @@ CommandGroup labHelp()
             .synopsis = u"VMID NAME [HOST]"_s,
             .summary = Text::tr("Add an unmanaged VM to the lab"),
             .description = Text::tr("Creates a simulated VM that is not managed by Castello. Use "
-                                    "it to see that a deploy or destroy leaves other VMs alone."),
+                                    "it to see that a deploy or destroy leaves other VMs alone. A "
+                                    "new lab gets its hosts with the first plan."),
             .leastPositional = 2,
             .mostPositional = 3,
             .examples = {{Text::tr("Create a simulated VM that occupies VMID 420"), u"420 nas"_s}},

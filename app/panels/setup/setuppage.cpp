@@ -7,6 +7,7 @@
 #include "app/widgets/parts.h"
 
 #include <QAction>
+#include <QApplication>
 #include <QBoxLayout>
 #include <QFrame>
 #include <QHideEvent>
@@ -136,11 +137,6 @@ QLabel *newStatePill(SetupState state)
         state == SetupState::ToDo ? Tone::Warning : kSetupTones.at(size_t(state)));
 }
 
-QString progressText(const SetupStatus &status)
-{
-    return SetupPage::tr("%1 of %2 ready").arg(status.readyCount()).arg(status.stepCount());
-}
-
 } // namespace
 
 SetupPage::SetupPage(SetupStatus *status)
@@ -171,6 +167,17 @@ SetupPage::SetupPage(SetupStatus *status)
     connect(back, &QPushButton::clicked, this, &SetupPage::backWanted);
     connect(m_again, &QPushButton::clicked, status, &SetupStatus::checkAgain);
     connect(status, &SetupStatus::changed, this, &SetupPage::refresh);
+    // Queued, so that new cards have their size. The page must not move under a pressed button.
+    connect(
+        qApp,
+        &QApplication::focusChanged,
+        this,
+        [this] {
+            if (QApplication::mouseButtons() == Qt::NoButton) {
+                revealFocus();
+            }
+        },
+        Qt::QueuedConnection);
 }
 
 void SetupPage::showEvent(QShowEvent *event)
@@ -189,16 +196,28 @@ void SetupPage::hideEvent(QHideEvent *event)
 void SetupPage::resizeEvent(QResizeEvent *event)
 {
     QWidget::resizeEvent(event);
-    if (QWidget *focus = window()->focusWidget(); isAncestorOf(focus)) {
-        findChild<QScrollArea *>()->ensureWidgetVisible(focus);
+    revealFocus();
+}
+
+/// Shows the whole card if it fits, because the text beside the button is often taller than it.
+void SetupPage::revealFocus()
+{
+    QWidget *focus = window()->focusWidget();
+    if (!isVisible() || !isAncestorOf(focus)) {
+        return;
     }
+    auto *area = findChild<QScrollArea *>();
+    if (m_cards->indexOf(focus->parentWidget()) >= 0) {
+        area->ensureWidgetVisible(focus->parentWidget(), 0, 8);
+    }
+    area->ensureWidgetVisible(focus, 0, 8);
 }
 
 void SetupPage::refresh()
 {
     const QList<SetupCheck> checks = m_status->checks();
     m_title->setText(m_status->title());
-    m_count->setText(m_status->isChecking() ? tr("Checking…") : progressText(*m_status));
+    m_count->setText(m_status->isChecking() ? tr("Checking…") : m_status->progress());
     m_progress->setMaximum(m_status->stepCount());
     m_progress->setValue(m_status->readyCount());
     if (!isVisible() || std::exchange(m_shown, checks) == checks) {
@@ -316,16 +335,19 @@ QWidget *newSetupSummary(SetupStatus *status, QAction *open)
                         {newParagraph(topicLook(check.topic).title), 1}}));
             }
         }
+        if (!status->isChecked() && !status->lastProgress().isEmpty()) {
+            missing->addWidget(newParagraph(
+                SetupPage::tr("Last check: %1").arg(status->lastProgress()), u"muted"_s));
+        }
         title->setText(status->title());
         button->setText(
-            status->isChecked() ? progressText(*status) : SetupPage::tr("Open the checklist"));
+            status->isChecked() ? status->progress() : SetupPage::tr("Open the checklist"));
     };
     refresh();
     QObject::connect(status, &SetupStatus::changed, title, refresh);
-    return newFrame({},
-        newColumn({newFrame(u"tile"_s, newColumn({title, missing, button}, 6, {10, 8, 10, 10}))},
-            0,
-            {10, 6, 10, 10}));
+    QFrame *tile = newFrame(u"tile"_s, newColumn({title, missing, button}, 6, {10, 8, 10, 10}));
+    tile->setObjectName(u"setupSummary"_s);
+    return newFrame({}, newColumn({tile}, 0, {10, 6, 10, 10}));
 }
 
 } // namespace castello

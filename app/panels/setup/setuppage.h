@@ -36,6 +36,7 @@ protected:
 
 private:
     void refresh();
+    void revealFocus();
     [[nodiscard]] QWidget *newCard(const SetupCheck &check, bool isNext);
     [[nodiscard]] QLayout *newFixes(SetupTopic topic, const SetupRow &row, bool isNext);
 

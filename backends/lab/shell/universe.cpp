@@ -179,8 +179,15 @@ QString addForeignVm(World &world, const QJsonObject &request)
     const int vmid = request[u"vmid"_s].toInt();
     const QString host
         = request[u"host"_s].toString(world.hosts.isEmpty() ? QString() : world.hosts.firstKey());
-    if (vmid < 100 || !world.hosts.contains(host)) {
-        return u"addVm: needs a vmid from 100 and a host of the lab"_s;
+    if (world.hosts.isEmpty()) {
+        return u"The lab has no hosts yet. To create them, run \"castello plan FILE --provider lab\"."_s;
+    }
+    if (!world.hosts.contains(host)) {
+        return u"The lab has no host \"%1\". Its hosts are: %2."_s.arg(
+            host, world.hosts.keys().join(u", "));
+    }
+    if (vmid < 100) {
+        return u"The VMID must be a number of at least 100."_s;
     }
     if (world.vms.contains(vmid)) {
         return u"addVm: VM %1 already exists"_s.arg(vmid);

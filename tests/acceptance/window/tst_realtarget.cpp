@@ -270,6 +270,7 @@ private Q_SLOTS:
     {
         m_user->fill(u"field.talos"_s, u"v1.14.0"_s);
         m_user->key(Qt::Key_S, Qt::ControlModifier);
+        m_user->waitForText(u"setupSummary"_s, u"Last check: 7 of 7 ready"_s);
         m_user->press(u"deployButton"_s);
         m_user->waitForText(u"impact.reboots"_s, u"8 node"_s);
         confirmAndWait(RunReport::Kind::Deployed);

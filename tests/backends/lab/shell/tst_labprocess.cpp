@@ -49,6 +49,8 @@ void TestLabProcess::startsOnceAndKeepsItsWorld()
     const auto again = QCoro::waitFor(startLab(folder.path(), program, {}));
     QVERIFY(again.has_value());
 
+    const auto early = QCoro::waitFor(lab->addVm({9000, u"early"_s, {}, {}, {}, {}, false}, {}));
+    QVERIFY(early.error().detail.contains(u"no hosts yet"));
     const LabFurniture furniture {
         u"tazlab"_s, {u"pve"_s}, {{u"local-lvm"_s, {u"images"_s}}}, {u"vmbr0"_s}, {u"tazlab"_s}};
     QVERIFY(QCoro::waitFor(lab->furnish(furniture, {})).has_value());
