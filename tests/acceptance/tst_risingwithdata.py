@@ -15,6 +15,12 @@ class RisingWithData(SampleCase):
     def fates(self, *arguments):
         return {volume["name"]: volume["fate"] for volume in self.castello("plan", "--json", *arguments, code=2).json()["volumes"]}
 
+    def applications_with_own_volume(self):
+        """As the lab reports them to a failure drill."""
+        vms = [str(vm["vmid"]) for vm in self.bench.lab("status", "--json").json()["vms"]]
+        gauges = self.bench.control(request="vitals", vms=vms, namespaces=["shop"])["gauges"]
+        return [gauge["name"] for gauge in gauges if gauge.get("hasOwnVolume")]
+
     def push_an_application(self):
         clone = self.bench.folder / "clone"
         self.ok(self.bench.run_raw(["git", "clone", "--branch", "main", next(self.bench.folder.rglob("tazlab-k8s.git")), clone]))
@@ -32,6 +38,7 @@ class RisingWithData(SampleCase):
         self.ok(self.bench.run(*on_lab("flux", "reconcile", self.castle)))  # by itself, Flux fetches once a minute
         self.assertEqual(self.fates("--destroy"), {"shop/data": "backed-up"})
         self.assertIn("no backup", self.castello("backups").out)
+        self.assertEqual(self.applications_with_own_volume(), ["shop"])
 
         self.ok(self.bench.lab("mishap", "backup-target-full"))
         self.assertIn("no space left", self.castello("backup", code=1).err)

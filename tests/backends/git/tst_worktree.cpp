@@ -41,6 +41,14 @@ private:
         return await(keepFiles(
             m_tree, files, u"Keep tazlab\n"_s, QDateTime::fromSecsSinceEpoch(1'795'368'000), {}));
     }
+    void cloneInto(const QString &folder)
+    {
+        QProcess::execute(u"git"_s, {u"clone"_s, u"-q"_s, m_remote, folder});
+        // Under Wine, Git is a Linux program, and has recorded the Linux path of the remote.
+        QString config = QString::fromUtf8(contentOf(folder + u"/.git/config"_s));
+        config.replace(QRegularExpression(u"url = .*"_s), u"url = "_s + m_remote);
+        QVERIFY(writeFile(folder + u"/.git/config"_s, config.toUtf8()));
+    }
 
     std::unique_ptr<QTemporaryDir> m_folder;
     QString m_remote;
@@ -81,11 +89,7 @@ void TestWorkTree::keepsFilesInAClone()
     Person anna(m_remote);
     anna.change({{u"README.md"_s, "Ours.\n"}, {u"castles/a.castle.yaml"_s, "a: 0\n"}});
     const QString clone = m_folder->filePath(u"clone"_s);
-    QProcess::execute(u"git"_s, {u"clone"_s, u"-q"_s, m_remote, clone});
-    // Under Wine, Git is a Linux program, and has recorded the Linux path of the remote.
-    QString config = QString::fromUtf8(contentOf(clone + u"/.git/config"_s));
-    config.replace(QRegularExpression(u"url = .*"_s), u"url = "_s + m_remote);
-    QVERIFY(writeFile(clone + u"/.git/config"_s, config.toUtf8()));
+    cloneInto(clone);
     m_tree.folder = clone + u"/castles"_s;
     QVERIFY(!compare({kFiles.first()}).isNeeded());
     QVERIFY(writeFile(m_tree.folder + u"/a.castle.yaml"_s, "a: 1\n"));
@@ -139,7 +143,7 @@ void TestWorkTree::saysThatThereIsMore()
     QVERIFY(!QFile::exists(m_tree.folder + u"/.git"_s));
 
     m_tree.folder = m_folder->filePath(u"clone"_s);
-    QProcess::execute(u"git"_s, {u"clone"_s, u"-q"_s, m_remote, m_tree.folder});
+    cloneInto(m_tree.folder);
     anna.change({{u"README.md"_s, "Ours, too.\n"}});
     QVERIFY(writeFile(m_tree.folder + u"/a.castle.yaml"_s, "a: 1\n"));
     kept = keep(kFiles);
