@@ -70,7 +70,9 @@ bool describesBrokenSocket(const std::string &message)
         "sendmsg",
         "Connection reset",
         "Broken pipe",
-        "Secure read failed"};
+        "Secure read failed",
+        "End of TCP stream", // this and the next on Windows
+        "WSA Error"};
     return std::ranges::any_of(
         kPhrases, [&message](const char *phrase) { return message.contains(phrase); });
 }
@@ -162,11 +164,15 @@ GrpcStream::End GrpcStream::finish()
     d->wait();
     // grpc++ reports a broken connection as Unavailable, which a server can also answer. The
     // channel's state alone does not tell them apart, because it can change after the call ends.
+    const bool isBroken = status.error_code() == grpc::UNAVAILABLE
+        && (describesBrokenSocket(status.error_message())
+            || d->channel->GetState(false) != GRPC_CHANNEL_READY);
+    // On Windows, it gives a reset connection no status: on_read in tcp_windows.cc.
+    const bool isReset
+        = status.error_code() == grpc::UNKNOWN && status.error_message() == "Stream removed";
     return {GrpcStatus(int(status.error_code())),
         QString::fromStdString(status.error_message()),
-        status.error_code() == grpc::UNAVAILABLE
-            && (describesBrokenSocket(status.error_message())
-                || d->channel->GetState(false) != GRPC_CHANNEL_READY)};
+        isBroken || isReset};
 }
 
 void GrpcStream::cancel()

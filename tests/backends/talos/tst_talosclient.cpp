@@ -508,12 +508,16 @@ void TestTalosClient::aFailedConnectionToAHealthyServerIsTriedOnceMore()
 
 void TestTalosClient::aBrokenSocketCountsWhileTheChannelStillSeemsReady()
 {
-    const auto server = running([](const QByteArray &, const QByteArray &) {
-        return GrpcReply {.status = 14, .text = "Socket closed"};
-    });
-    const auto outcome = await(clientOf(server.port()).bootstrap({}));
-    QVERIFY(!outcome);
-    QCOMPARE(outcome.error().code, ErrorCode::UnknownOutcome);
+    const QList<GrpcReply> replies {{.status = 14, .text = "Socket closed"},
+        {.status = 14, .text = "End of TCP stream"},
+        {.status = 14, .text = "WSA Error"},
+        {.status = 2, .text = "Stream removed"}};
+    for (const GrpcReply &reply : replies) {
+        const auto server
+            = running([reply](const QByteArray &, const QByteArray &) { return reply; });
+        QVERIFY2(codeOf(await(clientOf(server.port()).bootstrap({}))) == ErrorCode::UnknownOutcome,
+            reply.text.constData());
+    }
 }
 
 void TestTalosClient::presence_data()
