@@ -2,16 +2,6 @@
 <!DOCTYPE TS>
 <TS version="2.1" language="en" sourcelanguage="en">
 <context>
-    <name>AttentionChip</name>
-    <message numerus="yes">
-        <source>%n need(s) attention</source>
-        <translation>
-            <numerusform>%n needs attention</numerusform>
-            <numerusform>%n need attention</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
     <name>Canvas</name>
     <message>
         <source>Castle</source>
@@ -20,6 +10,13 @@
     <message>
         <source>Tab: next item  ·  Enter: edit  ·  F6: next panel</source>
         <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>%n need(s) attention</source>
+        <translation>
+            <numerusform>%n needs attention</numerusform>
+            <numerusform>%n need attention</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -1300,6 +1297,10 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
         <source>State over time</source>
         <translation type="unfinished"></translation>
     </message>
+    <message>
+        <source>%1 of lab time</source>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
     <name>castello::DrillPanel</name>
@@ -1405,6 +1406,38 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
     </message>
     <message>
         <source>The failure is repaired. Waiting for everything to be up again…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Drill running: %1 has no power</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Drill running: %1 has crashed</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Drill running: the disk of %1 is full</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Drill running: etcd is lost</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Drill running: new DHCP leases</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>All events</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Events · the failure ends after %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Drill ending: the cluster is recovering</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -3623,6 +3656,10 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
     </message>
     <message>
         <source>Apply</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>not set</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -19791,6 +19828,46 @@ The key is added to ~/.ssh/known_hosts, and Flux will trust it too.</source>
     </message>
     <message>
         <source>Creates a simulated VM that is not managed by Castello. Use it to see that a deploy or destroy leaves other VMs alone. A new lab gets its hosts with the first plan.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>%n volume(s) failed</source>
+        <translation>
+            <numerusform>%n volume failed</numerusform>
+            <numerusform>%n volumes failed</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n volume(s) degraded</source>
+        <translation>
+            <numerusform>%n volume degraded</numerusform>
+            <numerusform>%n volumes degraded</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n workload(s) failed</source>
+        <translation>
+            <numerusform>%n workload failed</numerusform>
+            <numerusform>%n workloads failed</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n workload(s) degraded</source>
+        <translation>
+            <numerusform>%n workload degraded</numerusform>
+            <numerusform>%n workloads degraded</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Control plane on %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Worker on %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Kubernetes endpoint (set one of these)</source>
         <translation type="unfinished"></translation>
     </message>
 </context>

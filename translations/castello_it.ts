@@ -2,16 +2,6 @@
 <!DOCTYPE TS>
 <TS version="2.1" language="it" sourcelanguage="en">
 <context>
-    <name>AttentionChip</name>
-    <message numerus="yes">
-        <source>%n need(s) attention</source>
-        <translation>
-            <numerusform>%n richiede attenzione</numerusform>
-            <numerusform>%n richiedono attenzione</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
     <name>Canvas</name>
     <message>
         <source>Castle</source>
@@ -20,6 +10,13 @@
     <message>
         <source>Tab: next item  ·  Enter: edit  ·  F6: next panel</source>
         <translation>Tab: elemento successivo  ·  Invio: modifica  ·  F6: pannello successivo</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n need(s) attention</source>
+        <translation>
+            <numerusform>%n richiede attenzione</numerusform>
+            <numerusform>%n richiedono attenzione</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -1302,6 +1299,10 @@ Non invia a nessuno informazioni su di te. Licenza: Apache 2.0.</translation>
         <source>State over time</source>
         <translation>Stato nel tempo</translation>
     </message>
+    <message>
+        <source>%1 of lab time</source>
+        <translation>%1 di tempo del lab</translation>
+    </message>
 </context>
 <context>
     <name>castello::DrillPanel</name>
@@ -1408,6 +1409,38 @@ Non invia a nessuno informazioni su di te. Licenza: Apache 2.0.</translation>
     <message>
         <source>The failure is repaired. Waiting for everything to be up again…</source>
         <translation>Il guasto è riparato. In attesa che tutto torni attivo…</translation>
+    </message>
+    <message>
+        <source>Drill running: %1 has no power</source>
+        <translation>Esercitazione: %1 è senza corrente</translation>
+    </message>
+    <message>
+        <source>Drill running: %1 has crashed</source>
+        <translation>Esercitazione: %1 è in crash</translation>
+    </message>
+    <message>
+        <source>Drill running: the disk of %1 is full</source>
+        <translation>Esercitazione: il disco di %1 è pieno</translation>
+    </message>
+    <message>
+        <source>Drill running: etcd is lost</source>
+        <translation>Esercitazione: etcd è perso</translation>
+    </message>
+    <message>
+        <source>Drill running: new DHCP leases</source>
+        <translation>Esercitazione: nuovi lease DHCP</translation>
+    </message>
+    <message>
+        <source>All events</source>
+        <translation>Tutti gli eventi</translation>
+    </message>
+    <message>
+        <source>Events · the failure ends after %1</source>
+        <translation>Eventi · il guasto termina dopo %1</translation>
+    </message>
+    <message>
+        <source>Drill ending: the cluster is recovering</source>
+        <translation>Fine dell&apos;esercitazione: ripristino in corso</translation>
     </message>
 </context>
 <context>
@@ -3628,6 +3661,10 @@ Non invia a nessuno informazioni su di te. Licenza: Apache 2.0.</translation>
     <message>
         <source>Apply</source>
         <translation>Applica</translation>
+    </message>
+    <message>
+        <source>not set</source>
+        <translation>non impostato</translation>
     </message>
 </context>
 <context>
@@ -19806,6 +19843,46 @@ La chiave viene aggiunta a ~/.ssh/known_hosts e sarà attendibile anche per Flux
     <message>
         <source>Creates a simulated VM that is not managed by Castello. Use it to see that a deploy or destroy leaves other VMs alone. A new lab gets its hosts with the first plan.</source>
         <translation>Crea una VM simulata non gestita da Castello. Serve a verificare che un deploy o una distruzione non tocchino le altre VM. Un nuovo laboratorio riceve i suoi host con il primo piano.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n volume(s) failed</source>
+        <translation>
+            <numerusform>%n volume guasto</numerusform>
+            <numerusform>%n volumi guasti</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n volume(s) degraded</source>
+        <translation>
+            <numerusform>%n volume degradato</numerusform>
+            <numerusform>%n volumi degradati</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n workload(s) failed</source>
+        <translation>
+            <numerusform>%n workload guasto</numerusform>
+            <numerusform>%n workload guasti</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n workload(s) degraded</source>
+        <translation>
+            <numerusform>%n workload degradato</numerusform>
+            <numerusform>%n workload degradati</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Control plane on %1</source>
+        <translation>Control plane su %1</translation>
+    </message>
+    <message>
+        <source>Worker on %1</source>
+        <translation>Worker su %1</translation>
+    </message>
+    <message>
+        <source>Kubernetes endpoint (set one of these)</source>
+        <translation>Endpoint di Kubernetes (impostane uno)</translation>
     </message>
 </context>
 <context>

@@ -172,12 +172,19 @@ void Workbench::addOperatePanels()
         connect(drills, &DrillPanel::endObstacleChanged, end, [end](const QString &reason) {
             setObstacle(end, reason);
         });
+        connect(drills,
+            &DrillPanel::runningTextChanged,
+            m_canvas->viewModel(),
+            &CanvasViewModel::setDrillText);
+        connect(drills, &DrillPanel::eventsWanted, this, [this] { goTo(u"events"_s); });
         return drills;
     };
     addPanel(u"drills"_s, tr("Failure drills"), makeDrills, m_monitors);
     connect(m_canvas->viewModel(), &CanvasViewModel::healthWanted, this, [this] {
         reveal(u"health"_s);
     });
+    connect(
+        m_canvas->viewModel(), &CanvasViewModel::drillWanted, this, [this] { goTo(u"drills"_s); });
 }
 
 void Workbench::addActivityPanels()

@@ -6,6 +6,7 @@
 #include "model/edit/itempath.h"
 #include "model/generate/flux/fluxitems.h"
 #include "model/generate/storagemachines.h"
+#include "model/health/rootcauses.h"
 
 #include <algorithm>
 
@@ -53,6 +54,29 @@ ItemState drawnAs(HealthState state)
         : state == HealthState::Degraded  ? ItemState::Degraded
         : state == HealthState::Suspended ? ItemState::Suspended
                                           : ItemState::Unknown;
+}
+
+/// A component consists of many objects, so it counts those that are like its worst one.
+QString symptomAt(const QString &path, const QList<const HealthItem *> &troubles)
+{
+    const HealthItem &worst = *troubles.first();
+    const int count = int(std::ranges::count_if(troubles, [&worst](const HealthItem *it) {
+        return it->kind == worst.kind && it->type == worst.type && it->state == worst.state;
+    }));
+    const bool hasFailed = worst.state == HealthState::Failed;
+    if (!hasFailed && worst.state != HealthState::Degraded) {
+        return reasonText(worst);
+    }
+    if (worst.kind == HealthKind::Volume
+        && worst.reason == (hasFailed ? u"faulted" : u"degraded")) {
+        return hasFailed ? Text::tr("%n volume(s) failed", nullptr, count)
+                         : Text::tr("%n volume(s) degraded", nullptr, count);
+    }
+    if (worst.kind == HealthKind::Workload && itemKindAt(path) != ItemKind::App) {
+        return hasFailed ? Text::tr("%n workload(s) failed", nullptr, count)
+                         : Text::tr("%n workload(s) degraded", nullptr, count);
+    }
+    return reasonText(worst);
 }
 
 std::optional<ItemState> troubleAt(const ClusterSnapshot &seen, const QString &key)
@@ -187,6 +211,21 @@ QHash<QString, ItemState> troubleStates(const QList<HealthItem> &troubles, const
         }
     }
     return states;
+}
+
+QHash<QString, QString> troubleSymptoms(const QList<HealthItem> &troubles)
+{
+    QHash<QString, QList<const HealthItem *>> byPath;
+    for (const HealthItem &item : troubles) {
+        for (const QString &path : pathsShowing(item)) {
+            byPath[path].append(&item);
+        }
+    }
+    QHash<QString, QString> symptoms;
+    for (const auto &[path, items] : byPath.asKeyValueRange()) {
+        symptoms.insert(path, symptomAt(path, items));
+    }
+    return symptoms;
 }
 
 void addCardFacts(ClusterSnapshot &snapshot, const QList<HealthItem> &items)

@@ -61,6 +61,7 @@ struct ClusterSnapshot
     int attention = 0; ///< the number of health items that need attention
     QHash<QString, QString> captions {}; ///< by path, what an item's card says about its state
     QHash<QString, int> diskPercents {}; ///< by path of a machine, its fullest Longhorn disk
+    QHash<QString, QString> symptoms {}; ///< see troubleSymptoms
 };
 
 /// The paths of the items that show this health item: its own and the services that it is part of,
@@ -71,6 +72,10 @@ struct ClusterSnapshot
 /// has the worst first.
 [[nodiscard]] QHash<QString, ItemState> troubleStates(
     const QList<HealthItem> &troubles, const Castle &castle);
+
+/// By path, what is wrong with an item in a few translated words: “1 of 2 ready”. `troubles` has
+/// the worst first.
+[[nodiscard]] QHash<QString, QString> troubleSymptoms(const QList<HealthItem> &troubles);
 
 /// Adds what these items say on the cards of the canvas: captions and the use of disks.
 void addCardFacts(ClusterSnapshot &snapshot, const QList<HealthItem> &items);

@@ -5,23 +5,21 @@ pragma ComponentBehavior: Bound
 import QtQuick
 import Castello.Theme
 
-/// How many things are not well, wherever on the canvas they are; a click leads to them.
+/// A notice above the diagram, such as the number of problems. A click leads to the details.
 ClickArea {
     id: root
 
-    required property int count
+    property color fill: Theme.removed
+    property color outline: Theme.error
 
     height: 32
-    objectName: "attention"
-    tip: qsTr("%n need(s) attention", "", count)
-    visible: count > 0
     width: label.implicitWidth + 24
 
     Chip {
         anchors.fill: parent
-        border.color: root.activeFocus ? Theme.text : Theme.error
-        border.width: 2
-        color: Theme.removed
+        border.color: root.activeFocus ? Theme.text : root.outline
+        border.width: root.activeFocus ? 2 : 1
+        color: root.fill
         radius: height / 2
     }
 

@@ -84,8 +84,10 @@ Item {
     Row {
         id: chips
 
-        readonly property real spare: root.width - 2 * Theme.wideGap - flows.width - (attention.visible ? attention.width + spacing : 0)
+        readonly property bool hasZoomBar: root.viewport.fillsHeight
+        readonly property real spare: root.width - 2 * Theme.wideGap - flows.width - (attention.visible ? attention.width + spacing : 0) - (hasZoomBar ? zoomBar.width + spacing : 0)
         readonly property real spareAfterEdits: spare - (pending.visible ? pending.width + spacing : 0)
+        readonly property real spareAfterDrill: spareAfterEdits - (drill.visible ? drill.width + spacing : 0)
 
         spacing: Theme.gap
         visible: !root.canvas.isEmpty
@@ -110,23 +112,37 @@ Item {
         AttentionChip {
             id: attention
 
-            count: root.canvas.attentionCount
+            objectName: "attention"
+            tip: qsTr("%n need(s) attention", "", root.canvas.attentionCount)
+            visible: root.canvas.attentionCount > 0
 
             onClicked: root.canvas.healthWanted()
+        }
+
+        AttentionChip {
+            id: drill
+
+            fill: Theme.caution
+            objectName: "runningDrill"
+            outline: Theme.warning
+            tip: root.canvas.drillText
+            visible: tip !== "" && width + chips.spacing <= chips.spareAfterEdits
+
+            onClicked: root.canvas.drillWanted()
         }
 
         Legend {
             id: legend
 
             entries: root.canvas.legend
-            visible: entries.length > 0 && width + chips.spacing <= chips.spareAfterEdits
+            visible: entries.length > 0 && width + chips.spacing <= chips.spareAfterDrill
         }
 
         Chip {
             height: 32
             objectName: "keyHint"
             radius: height / 2
-            visible: root.activeFocus && width + 2 * chips.spacing + (legend.visible ? legend.width : 0) <= chips.spareAfterEdits
+            visible: root.activeFocus && width + 2 * chips.spacing + (legend.visible ? legend.width : 0) <= chips.spareAfterDrill
             width: keys.implicitWidth + 24
 
             CanvasText {
@@ -140,20 +156,19 @@ Item {
     }
 
     Minimap {
-        anchors.bottom: zoomBar.top
-        anchors.margins: Theme.gap
+        anchors.bottom: parent.bottom
+        anchors.bottomMargin: Theme.wideGap + (chips.hasZoomBar ? 0 : zoomBar.height + Theme.gap)
         anchors.right: zoomBar.right
-        anchors.rightMargin: 0
         canvas: root.canvas
     }
 
     ZoomBar {
         id: zoomBar
 
-        anchors.bottom: parent.bottom
         anchors.margins: Theme.wideGap
         anchors.right: parent.right
         canvas: root.canvas
+        y: chips.hasZoomBar ? chips.y : parent.height - height - Theme.wideGap
     }
 
     GestureLayer {

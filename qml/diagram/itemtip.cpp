@@ -33,7 +33,7 @@ QString itemTip(const CanvasItem &item)
         lines.append(capacity.explanation);
     }
     if (item.state != ItemState::Drawn) {
-        lines.append(toText(item.state));
+        lines << toText(item.state) << item.symptom;
     }
     if (!item.problemText.isEmpty()) {
         lines.append(item.problemText);
@@ -55,7 +55,8 @@ QString spokenText(const CanvasItem &item)
         = item.kind == ItemKind::Machine || lookOf(item.state).mark != CanvasLook::Mark::None;
     const QString count = item.count ? Text::tr("%Ln machine(s)", nullptr, *item.count) : QString();
     return joined(item.whereabouts + factsOf(item)
-        + QStringList {count, hasState ? toText(item.state) : QString(), item.problemText});
+        + QStringList {
+            count, hasState ? toText(item.state) : QString(), item.symptom, item.problemText});
 }
 
 } // namespace castello

@@ -72,6 +72,7 @@ struct CanvasItem
     /// layout ignores it, so that nothing moves when it appears.
     QString remark;
     CanvasLook::Tone remarkTone = CanvasLook::Tone::Pending;
+    QString symptom; ///< of an item in trouble: “1 of 2 ready”. The layout ignores it, too.
     std::optional<int> diskPercent; ///< of a machine, how full its Longhorn disk is
     QList<Badge> badges;
     QStringList lines; ///< further facts, for tooltips, search and screen readers

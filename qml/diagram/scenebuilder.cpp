@@ -42,6 +42,19 @@ void addNotes(const CanvasLayout &layout, Scene &scene)
     }
 }
 
+/// A failed step of a run has no symptom, because Health does not know it.
+void addSymptoms(const LiveState &live, Scene &scene)
+{
+    if (live.snapshot().symptoms.isEmpty()) {
+        return;
+    }
+    for (CanvasItem &item : scene.items) {
+        if (live.troubleOf(item.path) == item.state) {
+            item.symptom = live.snapshot().symptoms.value(item.path);
+        }
+    }
+}
+
 /// Trouble and the progress of a run are more important than an edit.
 void markPendingEdits(const SceneInput &input, Scene &scene)
 {
@@ -75,6 +88,7 @@ Scene buildScene(const SceneInput &input)
         scene.items.append(kubernetesFrame(there));
     }
     addNotes(input.layout, scene);
+    addSymptoms(input.live, scene);
     markPendingEdits(input, scene);
     markProblems(input.diagnostics, scene);
     layOut(scene, input.layout);

@@ -37,6 +37,7 @@ class Theme : public QObject
     Q_PROPERTY(QColor pending READ pending NOTIFY changed)
     Q_PROPERTY(QColor added READ added NOTIFY changed)
     Q_PROPERTY(QColor removed READ removed NOTIFY changed)
+    Q_PROPERTY(QColor caution READ caution NOTIFY changed)
     Q_PROPERTY(bool isDark READ isDark NOTIFY changed)
     Q_PROPERTY(int gap READ gap CONSTANT)
     Q_PROPERTY(int smallGap READ smallGap CONSTANT)
@@ -77,6 +78,7 @@ public:
     [[nodiscard]] QColor pending() const { return palette().pending; }
     [[nodiscard]] QColor added() const { return palette().added; }
     [[nodiscard]] QColor removed() const { return palette().removed; }
+    [[nodiscard]] QColor caution() const { return palette().caution; }
 
     /// Pixels between things that belong together, and between those that do not.
     [[nodiscard]] int smallGap() const { return 4; }

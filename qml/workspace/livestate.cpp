@@ -54,7 +54,7 @@ void LiveState::publish(ClusterSnapshot seen)
     const bool hasOtherWorld = seen.world != m_seen.world;
     const bool hasOtherTroubles = seen.troubles != m_seen.troubles
         || seen.attention != m_seen.attention || seen.captions != m_seen.captions
-        || seen.diskPercents != m_seen.diskPercents;
+        || seen.diskPercents != m_seen.diskPercents || seen.symptoms != m_seen.symptoms;
     const QList<Diagnostic> before = findings();
     m_seen = std::move(seen);
     if (!m_seen.world || m_seen.world->ownership.ours.isEmpty()) {

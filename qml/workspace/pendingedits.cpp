@@ -144,15 +144,27 @@ QMap<QString, PendingEdit> pendingEdits(const Castle &castle, const LiveState &l
 QString summaryOf(const QMap<QString, PendingEdit> &edits)
 {
     constexpr qsizetype kMostNames = 3;
+    QList<PendingEdit> all;
+    QList<PendingEdit> machines; // an upgrade changes all of them
+    for (const auto &[path, edit] : edits.asKeyValueRange()) {
+        const bool isPlainMachine = itemKindAt(path) == ItemKind::Machine
+            && edit.state == ItemState::Changing && edit.change.isEmpty();
+        (isPlainMachine ? machines : all).append(edit);
+    }
+    if (machines.size() > 1) {
+        machines
+            = {{ItemState::Changing, Text::tr("%Ln machine(s)", nullptr, int(machines.size()))}};
+    }
+    all += machines;
     QStringList parts;
-    for (const PendingEdit &edit : edits.values().mid(0, kMostNames)) {
+    for (const PendingEdit &edit : all.mid(0, kMostNames)) {
         const QChar sign = edit.state == ItemState::Planned ? u'+'
             : edit.state == ItemState::Leaving              ? u'−'
                                                             : u'~';
         parts.append(u"%1 %2 %3"_s.arg(sign, edit.name, edit.change).trimmed());
     }
-    if (edits.size() > kMostNames) {
-        parts.append(Text::tr("and %n more", nullptr, int(edits.size() - kMostNames)));
+    if (all.size() > kMostNames) {
+        parts.append(Text::tr("and %n more", nullptr, int(all.size() - kMostNames)));
     }
     return parts.join(u"   ");
 }

@@ -205,7 +205,15 @@ InspectorForm castleForm(const Castle &castle, const CastleSchema &schema)
     InspectorForm form {castle.name, titleAt(schema, {}), u"castle"_s, helpAt(schema, {}), {}};
     form.sections.append({{}, maker.section(u"metadata"_s)});
     for (const QString &path : {u"versions"_s, u"cluster"_s, u"sources"_s, u"secrets"_s}) {
-        form.sections.append({titleAt(schema, path), maker.section(path)});
+        QList<FormField> fields = maker.section(path);
+        if (path == u"cluster") {
+            const auto others = std::ranges::stable_partition(
+                fields, [](const FormField &it) { return it.id.startsWith(u"endpoint."); });
+            form.sections.append({Text::tr("Kubernetes endpoint (set one of these)"),
+                {fields.begin(), others.begin()}});
+            fields = {others.begin(), others.end()};
+        }
+        form.sections.append({titleAt(schema, path), fields});
     }
     return form;
 }
@@ -239,10 +247,15 @@ InspectorForm machineForm(const Castle &castle, const CastleSchema &schema, cons
     const QString name = keys.last();
     const FormMaker maker(castle, schema, name);
     QList<FormField> fields = maker.section(path);
-    inherit(fields, *group, std::max(1, name.section(u'-', -1).toInt()));
+    const int ordinal = std::max(1, name.section(u'-', -1).toInt());
+    inherit(fields, *group, ordinal);
+    const bool isControlPlane = group->role == MachineRole::ControlPlane;
+    const std::optional<HostRef> host = hostOf(*group, ordinal);
     return {name,
-        titleAt(schema, path),
-        group->role == MachineRole::ControlPlane ? u"controlplane"_s : u"worker"_s,
+        !host ? titleAt(schema, path)
+              : (isControlPlane ? Text::tr("Control plane on %1") : Text::tr("Worker on %1"))
+                    .arg(host->host),
+        isControlPlane ? u"controlplane"_s : u"worker"_s,
         helpAt(schema, path),
         {{{}, fields}}};
 }

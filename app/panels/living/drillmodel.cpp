@@ -3,17 +3,17 @@
 #include "app/panels/living/drillmodel.h"
 
 #include "app/run/monitor/healthmodel.h"
+#include "model/base/duration.h"
 #include "qml/theme/theme.h"
 
 #include <QPainter>
 
 namespace castello {
 
-void DrillModel::clear(std::chrono::milliseconds expected)
+void DrillModel::clear()
 {
     beginResetModel();
     m_samples.clear();
-    m_expected = expected;
     endResetModel();
 }
 
@@ -26,6 +26,7 @@ void DrillModel::add(const Vitals &sample)
     } else {
         m_samples.append(sample);
         Q_EMIT dataChanged(index(0, 0), index(rowCount() - 1, ColumnCount - 1));
+        Q_EMIT headerDataChanged(Qt::Horizontal, CourseColumn, CourseColumn);
     }
 }
 
@@ -60,8 +61,10 @@ QVariant DrillModel::data(const QModelIndex &index, int role) const
 
 QVariant DrillModel::headerData(int section, Qt::Orientation orientation, int role) const
 {
+    const QString course = m_samples.size() < 2 ? tr("State over time")
+                                                : tr("%1 of lab time").arg(durationText(elapsed()));
     return orientation == Qt::Horizontal && role == Qt::DisplayRole
-        ? QStringList {tr("Component"), tr("Now"), tr("State over time")}.value(section)
+        ? QStringList {tr("Component"), tr("Now"), course}.value(section)
         : QVariant();
 }
 
@@ -74,13 +77,15 @@ void CourseDelegate::paint(
     QPainter *painter, const QStyleOptionViewItem &option, const QModelIndex &index) const
 {
     constexpr int kLeast = 3; // pixels
+    constexpr QRgb kAmber = 0xf59e0b; // the theme's warning is for text, and looks brown as an area
     const Theme &theme = *Theme::instance();
-    const QRect area = option.rect.adjusted(4, 3, -4, -3);
+    const QRect area = option.rect.adjusted(6, 3, -12, -3);
     const QList<Vitals> &samples = m_model->samples();
     const int start = area.left() + area.width() / 8; // left of it is the state before the drill
     const auto xOf = [&](const Vitals &it) {
         return start
-            + int((area.right() - start) * (it.time - samples.first().time) / m_model->scale());
+            + int((area.right() - start) * (it.time - samples.first().time)
+                / std::max(m_model->elapsed(), std::chrono::milliseconds(1)));
     };
     painter->fillRect(area, theme.raised());
     for (qsizetype at = 0; at + 1 < samples.size(); ++at) {
@@ -90,7 +95,7 @@ void CourseDelegate::paint(
             : std::max(kLeast, area.height() * gauge.up / gauge.wanted);
         const int left = at == 0 ? area.left() : xOf(samples.at(at));
         QColor colour = gauge.isWhole() ? theme.ok()
-            : gauge.isServing()         ? theme.warning()
+            : gauge.isServing()         ? QColor(kAmber)
                                         : theme.error();
         colour.setAlphaF(gauge.isServing() ? 0.55F : 1.0F); // an outage stands out
         painter->fillRect(

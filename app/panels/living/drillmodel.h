@@ -18,15 +18,10 @@ public:
 
     using QAbstractTableModel::QAbstractTableModel;
 
-    /// The course is drawn to the scale of `expected`, until it takes longer.
-    void clear(std::chrono::milliseconds expected = {});
+    void clear();
     void add(const Vitals &sample);
     [[nodiscard]] const QList<Vitals> &samples() const { return m_samples; }
     [[nodiscard]] std::chrono::milliseconds elapsed() const;
-    [[nodiscard]] std::chrono::milliseconds scale() const
-    {
-        return std::max(elapsed(), m_expected);
-    }
 
     [[nodiscard]] int rowCount(const QModelIndex &parent = {}) const override;
     [[nodiscard]] int columnCount(const QModelIndex &parent = {}) const override;
@@ -36,7 +31,6 @@ public:
 
 private:
     QList<Vitals> m_samples;
-    std::chrono::milliseconds m_expected {0};
 };
 
 /// Draws a gauge's course as a strip in the colour of its state. While the gauge is degraded, the

@@ -9,6 +9,7 @@
 #include "app/widgets/parts.h"
 #include "app/widgets/spokenlabel.h"
 #include "app/workspace.h"
+#include "model/base/duration.h"
 #include "model/health/rootcauses.h"
 
 #include <QAccessible>
@@ -16,6 +17,7 @@
 #include <QBoxLayout>
 #include <QComboBox>
 #include <QHeaderView>
+#include <QIdentityProxyModel>
 #include <QLabel>
 #include <QPushButton>
 #include <QSplitter>
@@ -24,6 +26,49 @@
 namespace castello {
 
 using namespace Qt::StringLiterals;
+
+namespace {
+
+/// A drill lasts minutes, so its events need no weekday.
+class BriefEvents : public QIdentityProxyModel
+{
+public:
+    BriefEvents(EventsModel *events, QObject *parent)
+        : QIdentityProxyModel(parent)
+        , m_events(events)
+    {
+        QIdentityProxyModel::setSourceModel(events);
+    }
+
+    [[nodiscard]] QVariant data(const QModelIndex &index, int role) const override
+    {
+        return role == Qt::DisplayRole && index.column() == EventsModel::TimeColumn
+            ? m_events->at(index.row()).time.toLocalTime().toString(u"HH:mm:ss")
+            : QIdentityProxyModel::data(index, role);
+    }
+
+private:
+    const EventsModel *m_events;
+};
+
+QString runningText(const Drill &drill)
+{
+    switch (drill.kind) {
+    case Drill::Kind::PowerCut:
+        return DrillPanel::tr("Drill running: %1 has no power").arg(drill.target);
+    case Drill::Kind::Crash:
+        return DrillPanel::tr("Drill running: %1 has crashed").arg(drill.target);
+    case Drill::Kind::FullDisk:
+        return DrillPanel::tr("Drill running: the disk of %1 is full").arg(drill.target);
+    case Drill::Kind::LostEtcd:
+        return DrillPanel::tr("Drill running: etcd is lost");
+    case Drill::Kind::Dhcp:
+        break;
+    }
+    return DrillPanel::tr("Drill running: new DHCP leases");
+}
+
+} // namespace
 
 QString drillObstacle(const Workspace &workspace)
 {
@@ -46,13 +91,14 @@ DrillPanel::DrillPanel(Workspace *workspace, QAction *end, QWidget *parent)
     , m_target(new QComboBox)
     , m_start(new QPushButton(tr("Start the failure drill")))
     , m_end(newButton(u"drillEnd"_s, end))
+    , m_allEvents(newButton(u"drillAllEvents"_s, tr("All events"), u"link"_s))
     , m_model(new DrillModel(this))
     , m_pages(new QStackedLayout)
     , m_title(newParagraph({}, u"title"_s))
     , m_events(new LivingTable(u"drillEvents"_s,
           tr("Events during the drill"),
-          monitor().events(),
-          {u"Wed 00:00:00 MM"_s, QString(), u"NodeNotReady"_s, u"Message"_s}))
+          new BriefEvents(monitor().events(), this),
+          {u"00:00:00 MM"_s, u"deployment/blog/blog"_s, u"Reason"_s, QString()}))
     , m_report(new RowDetails(u"drillReport"_s, tr("Report of the failure drill")))
     , m_job(&workspace->run)
 {
@@ -68,9 +114,10 @@ DrillPanel::DrillPanel(Workspace *workspace, QAction *end, QWidget *parent)
     auto *table = new LivingTable(u"drillTable"_s,
         tr("State of the components during the drill"),
         m_model,
-        {u"Longhorn replicas MMMM"_s, u"0 of 3, no quorum"_s, QString()});
+        {u"Longhorn replicas MM"_s, u"0 of 3, unavailable"_s, QString()});
     table->setItemDelegateForColumn(DrillModel::CourseColumn, new CourseDelegate(m_model));
     table->setPlaceholder(tr("Quorum, replicas and applications are shown here."));
+    table->makeDense();
     table->setFocusPolicy(Qt::NoFocus); // until it has rows: the keyboard begins at the choice
     connect(m_model, &DrillModel::modelReset, table, [this, table] {
         table->setFocusPolicy(m_model->rowCount() > 0 ? Qt::StrongFocus : Qt::NoFocus);
@@ -79,11 +126,11 @@ DrillPanel::DrillPanel(Workspace *workspace, QAction *end, QWidget *parent)
     halves->setHandleWidth(1);
     halves->addWidget(table);
     halves->addWidget(newFrame({}, m_pages));
-    halves->setSizes({5000, 5000});
+    halves->setSizes({4300, 5700});
     m_pages->addWidget(m_report);
     m_pages->addWidget(newProgressPage());
     fill({m_kind, m_target, m_start}, {halves});
-    chainTab(m_start, {table, m_report, m_end, m_events});
+    chainTab(m_start, {table, m_report, m_allEvents, m_end, m_events});
     setSpokenLabel(m_kind, tr("Failure drill"));
     setSpokenLabel(m_target, tr("Host or machine"));
 
@@ -103,10 +150,12 @@ QWidget *DrillPanel::newProgressPage()
     m_events->setFilter([](int) { return false; });
     m_events->setPlaceholder(tr("No events yet."));
     m_events->horizontalHeader()->hide();
-    m_events->setTextElideMode(Qt::ElideMiddle); // the name is at the end of a long subject
-    m_events->hideColumn(EventsModel::MessageColumn);
-    return newFrame(
-        {}, newColumn({newRow({{m_title, 1}, m_end}, 8, {10, 4, 8, 4}), {m_events, 1}}, 0));
+    m_events->makeDense();
+    m_events->hideColumn(EventsModel::ReasonColumn); // the message says the same
+    connect(m_allEvents, &QPushButton::clicked, this, &DrillPanel::eventsWanted);
+    return newFrame({},
+        newColumn(
+            {newRow({{m_title, 1}, m_allEvents, m_end}, 8, {10, 4, 8, 4}), {m_events, 1}}, 0));
 }
 
 void DrillPanel::begin(Drill::Kind kind, const QString &target)
@@ -162,10 +211,10 @@ void DrillPanel::start()
     m_troublesBefore.clear();
     std::ranges::transform(
         monitor().health()->troubles(), std::back_inserter(m_troublesBefore), &HealthItem::id);
-    m_model->clear(m_drill.duration + 2min);
-    m_title->setText(titleOf(m_drill));
-    m_events->setFilter([events = monitor().events(), start = monitor().health()->now()](
-                            int row) { return events->at(row).time >= start; });
+    m_model->clear();
+    m_events->setFilter([events = monitor().events(), start = monitor().health()->now()](int row) {
+        return events->at(row).time >= start && isUsersOwn(events->at(row).subject);
+    });
     const auto tell = m_job.relay<Vitals>([this](const Vitals &sample) { take(sample); });
     m_job.startAt<void>(
         *site,
@@ -229,31 +278,53 @@ void DrillPanel::forget()
     showState();
 }
 
+bool DrillPanel::isRepaired() const
+{
+    return m_drill.kind != Drill::Kind::LostEtcd
+        && (m_endEarly.stop_requested() || m_model->elapsed() >= m_drill.duration);
+}
+
+QString DrillPanel::endObstacle() const
+{
+    return !m_job.isOn()                    ? tr("No failure drill is running")
+        : m_drill.kind >= Drill::Kind::Dhcp ? tr("This drill cannot be ended early")
+        : isRepaired()                      ? tr("The failure is already repaired")
+                                            : QString();
+}
+
+void DrillPanel::showProgress()
+{
+    if (isRepaired()) {
+        m_title->setText(tr("The failure is repaired. Waiting for everything to be up again…"));
+    } else if (m_drill.kind >= Drill::Kind::Dhcp) {
+        m_title->setText(tr("Events during the drill"));
+    } else {
+        m_title->setText(
+            tr("Events · the failure ends after %1").arg(durationText(m_drill.duration)));
+    }
+    Q_EMIT runningTextChanged(!m_job.isOn() ? QString()
+            : isRepaired()                  ? tr("Drill ending: the cluster is recovering")
+                                            : runningText(m_drill));
+}
+
 void DrillPanel::showState()
 {
     const bool canStart = !m_job.isOn() && drillObstacle(*m_workspace).isEmpty()
         && monitor().phase() == CastleMonitor::Phase::Watching && !m_workspace->live.isRunning();
-    const bool isRepaired = m_endEarly.stop_requested() || m_model->elapsed() >= m_drill.duration;
-    const QString obstacle = !m_job.isOn()  ? tr("No failure drill is running")
-        : m_drill.kind >= Drill::Kind::Dhcp ? tr("This drill cannot be ended early")
-        : isRepaired                        ? tr("The failure is already repaired")
-                                            : QString();
     const bool hadFocus = isAncestorOf(QApplication::focusWidget());
     const bool isStarting = m_job.isOn() && m_pages->currentIndex() == 0;
     turnPage(m_pages, m_job.isOn() ? 1 : 0);
-    if (m_end->hasFocus() && !obstacle.isEmpty()) {
+    if (m_end->hasFocus() && !endObstacle().isEmpty()) {
         m_events->setFocus();
     }
-    Q_EMIT endObstacleChanged(obstacle);
+    Q_EMIT endObstacleChanged(endObstacle());
     if (isStarting && hadFocus) {
         (m_end->isEnabled() ? static_cast<QWidget *>(m_end) : m_events)
             ->setFocus(Qt::TabFocusReason);
     } else if (!canStart && m_start->hasFocus()) {
         m_report->setFocus();
     }
-    if (m_job.isOn() && isRepaired && m_drill.kind != Drill::Kind::LostEtcd) {
-        m_title->setText(tr("The failure is repaired. Waiting for everything to be up again…"));
-    }
+    showProgress();
     m_start->setEnabled(canStart);
     showBar(!m_job.isOn()); // the table needs the room
 }

@@ -33,6 +33,9 @@ public:
 Q_SIGNALS:
     /// Why no drill can be ended now, translated; empty = one can.
     void endObstacleChanged(const QString &reason);
+    /// What the running drill does, in a few translated words; empty = none runs.
+    void runningTextChanged(const QString &text);
+    void eventsWanted();
 
 private:
     QWidget *newProgressPage();
@@ -42,6 +45,9 @@ private:
     void take(const Vitals &sample);
     void end(const Result<void> &outcome);
     void forget();
+    [[nodiscard]] bool isRepaired() const;
+    [[nodiscard]] QString endObstacle() const;
+    void showProgress();
     void showState();
 
     Workspace *m_workspace;
@@ -49,6 +55,7 @@ private:
     QComboBox *m_target;
     QPushButton *m_start;
     QPushButton *m_end;
+    QPushButton *m_allEvents;
     DrillModel *m_model;
     QStackedLayout *m_pages; ///< the report, or the progress of the running drill
     QLabel *m_title;

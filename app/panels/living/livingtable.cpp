@@ -85,6 +85,12 @@ void LivingTable::setPlaceholder(const QString &text)
     viewport()->update();
 }
 
+void LivingTable::makeDense()
+{
+    verticalHeader()->setMinimumSectionSize(0);
+    verticalHeader()->setDefaultSectionSize(fontMetrics().height() + 6);
+}
+
 int LivingTable::chosenRow() const
 {
     return m_rows->mapToSource(selectedIndexes().value(0)).row();

@@ -26,6 +26,8 @@ public:
     void setOrder(std::function<bool(int row, int other, int column)> comesFirst);
     /// Shown where no row is.
     void setPlaceholder(const QString &text);
+    /// Lower rows, for a table that must show all of them in little room.
+    void makeDense();
 
     /// Of the source; -1 = none.
     [[nodiscard]] int chosenRow() const;

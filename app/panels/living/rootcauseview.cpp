@@ -6,6 +6,7 @@
 #include "app/widgets/confirmation.h"
 #include "app/widgets/flowlayout.h"
 #include "app/widgets/parts.h"
+#include "app/widgets/style/appstyle.h"
 
 #include <QAction>
 #include <QApplication>
@@ -32,6 +33,12 @@ constexpr qsizetype kMostEffects = 6;
 QString wrappable(QString name)
 {
     return name.replace(u'/', u"/\u200b"_s);
+}
+
+/// Whether the command shows something, and cures nothing.
+bool isOnlyLooking(const QAction *action)
+{
+    return action->objectName().startsWith(u"go.") || action->objectName() == u"cluster.log";
 }
 
 /// One paragraph for each sentence. In “Subject: a, b.” the subject is bold.
@@ -158,7 +165,8 @@ QWidget *RootCauseView::newCard(const RootCause &group)
         newRow(
             {new IconView(20, healthIcon(item.state)),
                 {newColumn({newParagraph(title, u"heading"_s), newParagraph(since, u"muted"_s)}, 0),
-                    1}},
+                    1},
+                newPill(toText(item.state), tone)},
             12,
             {14, 10, 14, 10}));
     auto *grid = new QGridLayout;
@@ -178,7 +186,7 @@ QWidget *RootCauseView::newCard(const RootCause &group)
     }
     addPart(tr("Remedy"), newRemedy(group));
     if (!group.effects.isEmpty()) {
-        addPart(tr("Affected"), newEffects(group));
+        grid->addLayout(newEffects(group), grid->rowCount(), 0, 1, 2);
     }
     QFrame *card = newFrame(u"card"_s, newColumn({head, grid}, 0));
     card->setObjectName(u"cause."_s + item.id());
@@ -190,7 +198,8 @@ QWidget *RootCauseView::newCard(const RootCause &group)
 
 QLayout *RootCauseView::newEffects(const RootCause &group)
 {
-    QBoxLayout *column = newColumn({}, 0);
+    QBoxLayout *column
+        = newColumn({newRow({newLabel(tr("Affected"), u"overline"_s)}, 0, {0, 0, 0, 6})}, 0);
     QList<HealthItem> effects = group.effects;
     std::ranges::stable_partition(effects, isUsersOwn, &HealthItem::name);
     for (const HealthItem &effect : effects.mid(0, kMostEffects)) {
@@ -205,12 +214,12 @@ QLayout *RootCauseView::newEffects(const RootCause &group)
             Q_EMIT detailsWanted();
         });
         column->addWidget(newFrame(u"line"_s,
-            newRow({new IconView(14, healthIcon(effect.state)),
+            newRow({new IconView(16, healthIcon(effect.state)),
                        {newParagraph(wrappable(name), u"title"_s), 1},
-                       newLabel(reasonText(effect), u"muted"_s),
+                       {newParagraph(reasonText(effect), u"muted"_s), 1},
                        details},
                 8,
-                {0, 2, 0, 2})));
+                {0, 1, 0, 0})));
     }
     if (const int more = int(group.effects.size() - kMostEffects); more > 0) {
         column->addWidget(
@@ -228,7 +237,12 @@ QLayout *RootCauseView::newRemedy(const RootCause &group)
         connect(
             button, &QPushButton::clicked, this, [this, action, id] { applyRemedy(action, id); });
         buttons->addWidget(button);
+        return button;
     };
+    QList<QAction *> own = m_remedies(group.cause);
+    if (!own.isEmpty() && !isOnlyLooking(own.first())) {
+        setRole(add(own.takeFirst(), group.cause.id()), u"primary"_s);
+    }
     QMenu *machines = nullptr;
     for (const HealthItem &effect : group.effects) {
         for (QAction *action : m_remedies(effect)) {
@@ -249,7 +263,7 @@ QLayout *RootCauseView::newRemedy(const RootCause &group)
             }
         }
     }
-    for (QAction *action : m_remedies(group.cause)) {
+    for (QAction *action : std::as_const(own)) {
         add(action, group.cause.id());
     }
     return newColumn({newParagraph(group.cause.diagnosis.remedy.text), buttons});

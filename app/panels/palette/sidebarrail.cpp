@@ -44,7 +44,7 @@ SidebarRail::SidebarRail(SetupStatus *setup, QAction *openSetup)
     connect(outline, &QToolButton::clicked, this, &SidebarRail::outlineWanted);
 
     column->addStretch(1);
-    QToolButton *checklist = addButton(u"setup"_s, icon(u"success"_s, IconTint::Accent), {});
+    QToolButton *checklist = addButton(u"setup"_s, icon(u"checklist"_s, IconTint::Accent), {});
     connect(checklist, &QToolButton::clicked, openSetup, &QAction::trigger);
     const auto showProgress = [setup, checklist] {
         checklist->setText(setup->isChecked() ? tr("%1 of %2", "steps that are ready")

@@ -3,6 +3,7 @@
 #include "app/panels/preview/filetree.h"
 
 #include "app/panels/preview/filetreemodel.h"
+#include "app/widgets/itemmarks.h"
 #include "app/widgets/parts.h"
 #include "app/widgets/segments.h"
 #include "app/widgets/style/icons.h"
@@ -24,19 +25,11 @@ namespace {
 constexpr int kIcon = 14;
 constexpr int kLeastWidth = 210; ///< shows the name of a machine's file
 
-QString letterOf(ChangeMark change)
+ItemState stateOfChange(ChangeMark change)
 {
-    switch (change) {
-    case ChangeMark::Added:
-        return u"+"_s;
-    case ChangeMark::Modified:
-        return u"~"_s;
-    case ChangeMark::Removed:
-        return u"−"_s;
-    case ChangeMark::None:
-        break;
-    }
-    return {};
+    return change == ChangeMark::Added  ? ItemState::Planned
+        : change == ChangeMark::Removed ? ItemState::Leaving
+                                        : ItemState::Changing;
 }
 
 /// A name, and at the right a lock and the sign of its change.
@@ -65,10 +58,11 @@ public:
         }
         QRect line = option.rect.adjusted(theme.smallGap(), 0, -theme.gap(), 0);
         const auto change = index.data(FileTreeModel::ChangeRole).value<ChangeMark>();
-        if (const QString letter = letterOf(change); !letter.isEmpty()) {
-            painter->setPen(theme.pending());
-            painter->drawText(line, Qt::AlignRight | Qt::AlignVCenter, letter);
-            line.setRight(line.right() - kIcon);
+        if (change != ChangeMark::None) {
+            paintState(*painter,
+                QRectF(line.right() - 13, line.center().y() - 6, 13, 13),
+                stateOfChange(change));
+            line.setRight(line.right() - kIcon - theme.smallGap());
         }
         if (index.data(FileTreeModel::SecretRole).toBool()) {
             const QRect place(line.right() - kIcon, line.center().y() - kIcon / 2, kIcon, kIcon);
@@ -147,7 +141,8 @@ FileTree::FileTree(QWidget *parent)
     m_view->setIndentation(12);
     m_view->setUniformRowHeights(true);
     m_view->setItemDelegate(new FileDelegate(m_view)); // draws all of a line
-    m_view->setStyleSheet(u"QTreeView::item { background: transparent; border: none; }"_s);
+    m_view->setStyleSheet(u"QTreeView { selection-background-color: transparent; }"
+                          "QTreeView::item { background: transparent; border: none; }"_s);
     m_search->setObjectName(u"previewFilter"_s);
     m_search->setPlaceholderText(tr("Find a file or a line"));
     m_search->setAccessibleName(m_search->placeholderText());

@@ -151,6 +151,7 @@ SetupPage::SetupPage(SetupStatus *status)
     m_progress->setAccessibleName(tr("Progress of the set-up"));
     m_progress->setTextVisible(false);
     m_progress->setFixedWidth(180);
+    setTone(m_progress, Tone::Ok);
     QPushButton *back = newButton(u"setupBack"_s, tr("‹ Back to the canvas"), u"link"_s);
     QLabel *purpose = newParagraph(tr("Finish these steps, then press Deploy. Nothing here creates "
                                       "a VM, and the simulated lab needs none of it."),
@@ -167,17 +168,13 @@ SetupPage::SetupPage(SetupStatus *status)
     connect(back, &QPushButton::clicked, this, &SetupPage::backWanted);
     connect(m_again, &QPushButton::clicked, status, &SetupStatus::checkAgain);
     connect(status, &SetupStatus::changed, this, &SetupPage::refresh);
-    // Queued, so that new cards have their size. The page must not move under a pressed button.
-    connect(
-        qApp,
-        &QApplication::focusChanged,
-        this,
-        [this] {
-            if (QApplication::mouseButtons() == Qt::NoButton) {
-                revealFocus();
-            }
-        },
-        Qt::QueuedConnection);
+    // The page must not move under a pressed button, nor when the window is activated again.
+    connect(qApp, &QApplication::focusChanged, this, [this](const QWidget *before) {
+        if (before != nullptr && QApplication::mouseButtons() == Qt::NoButton) {
+            // Queued, so that new cards have their size.
+            QMetaObject::invokeMethod(this, &SetupPage::revealFocus, Qt::QueuedConnection);
+        }
+    });
 }
 
 void SetupPage::showEvent(QShowEvent *event)

@@ -264,6 +264,13 @@ void CanvasViewModel::takeState(const QString &machine, ItemState state)
     }
 }
 
+void CanvasViewModel::setDrillText(const QString &text)
+{
+    if (std::exchange(m_drillText, text) != text) {
+        Q_EMIT drillTextChanged();
+    }
+}
+
 void CanvasViewModel::catchUp()
 {
     if (m_isOutdated && !isDragging()) {

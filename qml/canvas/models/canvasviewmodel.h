@@ -44,6 +44,7 @@ class CanvasViewModel : public QObject
     Q_PROPERTY(bool isDragging READ isDragging NOTIFY dragged)
     Q_PROPERTY(QRectF dragGhost READ dragGhost NOTIFY dragged)
     Q_PROPERTY(QString pendingSummary READ pendingSummary NOTIFY sceneChanged)
+    Q_PROPERTY(QString drillText MEMBER m_drillText NOTIFY drillTextChanged)
     Q_PROPERTY(QList<castello::FlowSwitch> flowSwitches READ flowSwitches NOTIFY flowsChanged)
     Q_PROPERTY(QList<castello::Example> examples READ exampleList CONSTANT)
 public:
@@ -116,6 +117,8 @@ public Q_SLOTS:
 
     void addSmallCluster();
     void toggleFlow(int flow);
+    /// Names the running failure drill above the diagram; empty = none runs.
+    void setDrillText(const QString &text);
     /// Counts a group up or down.
     void stepGroup(const QString &key, int step);
 
@@ -160,6 +163,8 @@ Q_SIGNALS:
     void problemsWanted();
     /// Something that is not well was clicked, or their count.
     void healthWanted();
+    void drillTextChanged();
+    void drillWanted();
 
 private:
     void scheduleUpdate();
@@ -182,6 +187,7 @@ private:
     QList<SceneLine> m_lines;
     CanvasLook::Flows m_flows = CanvasLook::kAllFlows;
     QString m_pendingSummary;
+    QString m_drillText;
     QTimer m_update;
     bool m_isOutdated = false; ///< the scene, not only the states of machines
     bool m_isNew = true; ///< another castle: its next scene gets the first view

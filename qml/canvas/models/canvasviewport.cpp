@@ -4,14 +4,16 @@
 
 #include <algorithm>
 #include <cmath>
+#include <utility>
 
 namespace castello {
 
 namespace {
 
 constexpr double kControlsRoom = 54; // pixels above and below what is fitted
-constexpr double kZoomBarRoom = 172; // pixels
+constexpr double kWidthOfAllControls = 840; // pixels, with the zoom bar in their row
 constexpr double kMargin = 16; // pixels around what is fitted or revealed
+constexpr double kSmallDiagram = 0.6; // a zoom
 
 /// How far a range must be moved to lie within another; its start wins when it is longer.
 double distanceInto(double start, double end, double from, double to)
@@ -75,17 +77,18 @@ void CanvasViewport::fit(const QRectF &scene)
             kSmallestZoom,
             1.0);
     };
-    // The zoom bar is in the lower right corner. The diagram goes above it or beside it.
-    const QRectF whole = QRectF({}, m_size).adjusted(kMargin, kControlsRoom, -kMargin, 0);
-    const QRectF above = whole.adjusted(0, 0, 0, -kControlsRoom);
-    const QRectF beside = whole.adjusted(0, 0, -kZoomBarRoom, -kMargin / 2);
-    const QRectF room = zoomIn(beside) > zoomIn(above) ? beside : above;
-    const double zoom = zoomIn(room);
-    const QPointF center(
-        std::clamp(room.right() - area.width() * zoom / 2, room.center().x(), whole.center().x()),
-        room.center().y());
+    const QRectF whole
+        = QRectF({}, m_size).adjusted(kMargin, kControlsRoom, -kMargin, -kMargin / 2);
+    const QRectF above = whole.adjusted(0, 0, 0, kMargin / 2 - kControlsRoom);
+    // Messages appear at the bottom, so only a small diagram takes that room.
+    const bool fillsHeight = m_size.width() >= kWidthOfAllControls
+        && zoomIn(above) < std::min(kSmallDiagram, zoomIn(whole));
+    const QRectF room = fillsHeight ? whole : above;
     // Whole pixels, so that lines are crisp.
-    set((center - area.center() * zoom).toPoint(), zoom);
+    set((room.center() - area.center() * zoomIn(room)).toPoint(), zoomIn(room));
+    if (std::exchange(m_fillsHeight, fillsHeight) != fillsHeight) {
+        Q_EMIT changed();
+    }
     m_isFitted = true;
 }
 

@@ -23,6 +23,8 @@ class CanvasViewport : public QObject
     Q_PROPERTY(QPointF pan READ pan NOTIFY changed)
     Q_PROPERTY(double zoom READ zoom NOTIFY zoomChanged)
     Q_PROPERTY(QRectF visibleArea READ visibleArea NOTIFY changed)
+    /// Whether the last fit() used the bottom of the canvas, where the zoom bar usually is.
+    Q_PROPERTY(bool fillsHeight MEMBER m_fillsHeight NOTIFY changed)
 public:
     static constexpr double kSmallestZoom = 0.1;
     static constexpr double kLargestZoom = 10;
@@ -68,6 +70,7 @@ private:
     QPointF m_pan;
     double m_zoom = 1;
     bool m_isFitted = true;
+    bool m_fillsHeight = false;
     bool m_wheelZooms = false;
 };
 

@@ -19,6 +19,9 @@ namespace {
 /// A machine says what happens to it, unless it just runs. Other items say it only in trouble.
 QString secondLineOf(const CanvasItem &item, double width)
 {
+    if (isTrouble(item.state) && !item.symptom.isEmpty()) {
+        return item.symptom;
+    }
     if (item.kind == ItemKind::Machine) {
         const bool isAsUsual = item.state == ItemState::Drawn || item.state == ItemState::Running
             || item.state == ItemState::Drifted;
@@ -36,7 +39,6 @@ QString secondLineOf(const CanvasItem &item, double width)
 
 } // namespace
 
-/// Like a detail, but it keeps a readable size as far as `room` allows.
 void ItemDrawer::drawSecondLine(const CanvasItem &item, const QRectF &room)
 {
     QString text = secondLineOf(item, room.width());
@@ -49,14 +51,7 @@ void ItemDrawer::drawSecondLine(const CanvasItem &item, const QRectF &room)
     } else if (item.kind == ItemKind::Machine && item.problem >= Problem::Warning) {
         color = m_colors.palette.warning;
     }
-    if (text.isEmpty()) {
-        return;
-    }
-    text = elidedText(text, kDetailText, room.width());
-    const double fitting
-        = kDetailText.size * std::max(1.0, room.width() / textWidth(text, kDetailText));
-    m_surface.text(
-        room, text, {std::min(atLeast(kReadableDetail, kDetailText.size), fitting)}, color);
+    drawDetail(room, text, color);
 }
 
 /// The icon, the title, the detail and the mark of the state. From afar the icon shrinks, and then
@@ -69,8 +64,8 @@ void ItemDrawer::drawHeading(const CanvasItem &item, QRectF room)
         const double side
             = std::min(isTrouble(item.state) ? atLeast(13, 15) : atLeast(9, 12), 20.0);
         // The mark grows around its centre, which keeps it clear of the name.
-        const QPointF center(
-            room.right() - 14, m_isDetailed ? room.center().y() - 10 : room.center().y());
+        const QPointF center(room.right() - std::max(14.0, side / 2 + 6),
+            m_isDetailed ? room.center().y() - 10 : room.center().y());
         drawMark(m_surface,
             look.mark,
             m_colors.tone(look.tone),
@@ -100,6 +95,13 @@ void ItemDrawer::drawHeading(const CanvasItem &item, QRectF room)
         drawSecondLine(item, {room.left(), room.bottom(), right - room.left(), 18});
     }
     drawName(room, item.title, kNameText, m_colors.palette.text);
+    if (!m_isDetailed && isTrouble(item.state) && item.badges.size() < 2) {
+        room.setLeft(
+            room.left() + textWidth(item.title, {atLeast(kReadable, kNameText.size), true}) + 10);
+        room.setRight(
+            room.right() - (item.badges.isEmpty() ? 0 : pillWidth(item.badges.first().text) + 8));
+        drawIfReadable(room, item.symptom, m_colors.tone(look.tone));
+    }
 }
 
 /// The room between the title and the mark.
@@ -141,13 +143,21 @@ void ItemDrawer::drawPills(const CanvasItem &item)
     }
 }
 
+/// From afar only the bar remains, or the symptom of a machine in trouble.
 void ItemDrawer::drawDisk(const CanvasItem &item)
 {
     const QRectF line(
         item.area.left() + 12, item.area.top() + kCardHeight - 6, item.area.width() - 24, 18);
-    drawDetail(line, Text::tr("Longhorn disk"), m_colors.palette.textMuted);
+    if (!m_isDetailed && isTrouble(item.state)) {
+        drawIfReadable(
+            line.adjusted(0, 0, 6, 6), item.symptom, m_colors.tone(lookOf(item.state).tone));
+        return;
+    }
+    const QString label = Text::tr("Longhorn disk");
+    const bool fits = textWidth(label + item.footer, readableDetail()) + 6 <= line.width();
+    drawDetail(line, fits ? label : Text::tr("Disk"), m_colors.palette.textMuted);
     drawDetail(line, item.footer, m_colors.ink(Hue::Teal), Qt::AlignRight);
-    QRectF bar(line.left(), line.bottom() + 2, line.width(), 5);
+    QRectF bar(line.left(), line.bottom() + (m_isDetailed ? 2 : -6), line.width(), 5);
     m_surface.box(bar, 2.5, m_colors.border);
     if (item.diskPercent) {
         bar.setWidth(std::max(bar.height(), bar.width() * *item.diskPercent / 100));
@@ -180,10 +190,13 @@ void ItemDrawer::drawCard(const CanvasItem &item)
             look.isDashed});
 
     QRectF heading = item.area;
-    if (m_isDetailed) {
+    const bool hasDisk = !item.footer.isEmpty()
+        && (m_isDetailed
+            || (m_options.zoom >= kPillZoom && (item.diskPercent || !item.symptom.isEmpty())));
+    if (m_isDetailed || hasDisk) {
         heading.setHeight(kCardHeight);
     }
-    if (m_isDetailed && !item.footer.isEmpty()) {
+    if (hasDisk) {
         drawDisk(item);
     }
     if (m_options.zoom >= kPillZoom && (!item.badges.isEmpty() || !item.remark.isEmpty())) {

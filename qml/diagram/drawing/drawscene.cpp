@@ -125,7 +125,8 @@ private:
         head.addPolygon(QPolygonF(QList {tip, tip + back + side, tip + back - side, tip}));
         m_surface.shape(head, color);
         if (!line.labelArea.isNull()) {
-            m_items.drawName(line.labelArea,
+            const double lift = m_options.zoom < 0.9 ? 2 : 0; // the text grows towards its line
+            m_items.drawName(line.labelArea.translated(0, -lift),
                 line.label,
                 {kLabelText.size, line.flow == CanvasLook::Flow::Traffic && !line.isDashed},
                 color);

@@ -28,6 +28,11 @@ double ItemDrawer::atLeast(double pixels, double length) const
     return std::max(length, pixels / m_options.zoom);
 }
 
+Lettering ItemDrawer::readableDetail() const
+{
+    return {atLeast(kReadableDetail, kDetailText.size)};
+}
+
 QRectF ItemDrawer::squareAt(const QPointF &center, double side)
 {
     return {center - QPointF(side, side) / 2, QSizeF(side, side)};
@@ -89,9 +94,19 @@ void ItemDrawer::drawName(const QRectF &room,
 void ItemDrawer::drawDetail(
     const QRectF &room, const QString &text, const QColor &color, Qt::AlignmentFlag alignment)
 {
-    if (m_isDetailed && !text.isEmpty()) {
-        m_surface.text(
-            room, elidedText(text, kDetailText, room.width()), kDetailText, color, alignment);
+    if (!m_isDetailed || text.isEmpty()) {
+        return;
+    }
+    const QString shown = elidedText(text, kDetailText, room.width());
+    const double fitting
+        = kDetailText.size * std::max(1.0, room.width() / textWidth(shown, kDetailText));
+    m_surface.text(room, shown, {std::min(readableDetail().size, fitting)}, color, alignment);
+}
+
+void ItemDrawer::drawIfReadable(const QRectF &room, const QString &text, const QColor &color)
+{
+    if (!text.isEmpty() && textWidth(text, readableDetail()) <= room.width()) {
+        m_surface.text(room, text, readableDetail(), color);
     }
 }
 
@@ -148,7 +163,7 @@ void ItemDrawer::drawMeter(const QRectF &room, const QString &label, const Capac
         Text::tr("%L1 %").arg(capacity.percent),
         capacity.isExceeded ? used : m_colors.palette.textMuted,
         Qt::AlignRight);
-    QRectF bar(room.left() + 32, room.center().y() - 3, room.width() - 76, 6);
+    QRectF bar(room.left() + 38, room.center().y() - 3, room.width() - 84, 6);
     const double whole = bar.width();
     m_surface.box(bar, 3, m_colors.border);
     bar.setWidth(whole * (capacity.others + capacity.ours + capacity.planned));
@@ -193,7 +208,7 @@ void ItemDrawer::drawFailureBanner(const CanvasItem &item)
     m_surface.box(tile, 8, ink);
     m_surface.icon(tile.adjusted(6, 6, -6, -6), u"power"_s, fill);
     room.adjust(kTextInset + 2, 0, -14, 0);
-    const QString state = toText(item.state);
+    const QString state = item.symptom.isEmpty() ? toText(item.state) : item.symptom;
     const double stateWidth = textWidth(state, {atLeast(kReadable, kLabelText.size), true});
     if (m_options.zoom >= kPillZoom) {
         drawName(room, state, kLabelText, ink, Qt::AlignRight);
@@ -220,7 +235,7 @@ void ItemDrawer::drawCounter(const CanvasItem &item)
         Mark::Plus,
         m_colors.palette.textMuted,
         squareAt({area.right() - 15, area.center().y()}, 11));
-    drawName(area.adjusted(24, 0, -24, 0),
+    drawName(area.adjusted(24, 2, -24, -2),
         QLocale().toString(*item.count),
         kNameText,
         m_colors.palette.text,
@@ -230,11 +245,12 @@ void ItemDrawer::drawCounter(const CanvasItem &item)
 void ItemDrawer::drawRow(const CanvasItem &item)
 {
     m_surface.box(item.extent, kCardRadius, m_colors.wash(item.hue));
-    const QRectF room(item.area.left() + 12,
-        item.area.top() + 9,
-        item.area.width() - (m_isDetailed ? 14 : 18),
-        18);
-    drawName(m_isDetailed ? room : room.adjusted(0, -2, 0, 12),
+    const QRectF room(item.area.left() + 12, item.area.top() + 9, item.area.width() - 18, 18);
+    const bool hasRemark = !item.remark.isEmpty();
+    const bool isRemarkSecond = hasRemark && item.footer.isEmpty();
+    drawName(m_isDetailed    ? room
+            : isRemarkSecond ? room.adjusted(0, -6, 0, 0)
+                             : room.adjusted(0, -2, 0, 12),
         item.title,
         kNameText,
         item.hue == Hue::Slate ? m_colors.palette.text : m_colors.ink(item.hue));
@@ -245,8 +261,7 @@ void ItemDrawer::drawRow(const CanvasItem &item)
             tone == Tone::Neutral ? m_colors.palette.textMuted : m_colors.tone(tone));
     };
     // A remark takes the place of the last line above the counter.
-    const bool hasRemark = !item.remark.isEmpty();
-    if (hasRemark && item.footer.isEmpty() && m_isDetailed) {
+    if (isRemarkSecond) {
         drawLine(18, item.remark, item.remarkTone);
     } else {
         drawDetail(room.translated(0, 18), item.detail, m_colors.palette.textMuted);
@@ -265,19 +280,15 @@ void ItemDrawer::drawNetwork(const CanvasItem &item)
 {
     const double y = item.area.center().y();
     m_surface.box({item.area.left(), y - 2, item.area.width(), 4}, 2, m_colors.ink(item.hue));
-    const QRectF room(item.extent.left(), y - 24, item.extent.width(), 22);
+    QRectF room(item.extent.left(), y - 26, item.extent.width(), 22);
     drawName(room, item.title, kNameText, m_colors.ink(item.hue));
-    const double title = textWidth(item.title, kNameText);
-    const bool fitsBeside = title + 10 + textWidth(item.detail, kDetailText) <= room.width();
-    const double growth = title * (atLeast(kReadable, kNameText.size) / kNameText.size - 1);
-    const QRectF beside = room.adjusted(title + 10 + growth, 0, m_isDetailed ? growth : 0, 0);
-    const QRectF below = room.translated(0, 25);
+    room.setLeft(room.left() + textWidth(item.title, {atLeast(kReadable, kNameText.size), true})
+        + kNetworkLabelGap);
     if (m_isDetailed) {
-        drawDetail(fitsBeside ? beside : below, item.detail, m_colors.palette.textMuted);
-    } else if (m_options.zoom >= kPillZoom) { // its first fact stays, a little larger
-        const QString fact = item.detail.section(u" · "_s, 0, 0);
-        drawName(textWidth(fact, kDetailText) <= beside.width() ? beside : below,
-            fact,
+        drawDetail(room, item.detail, m_colors.palette.textMuted);
+    } else { // its first fact stays
+        drawName(room.adjusted(0, 2, 0, -2),
+            item.detail.section(u" · "_s, 0, 0),
             kDetailText,
             m_colors.palette.textMuted);
     }

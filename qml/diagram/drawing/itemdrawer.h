@@ -37,6 +37,7 @@ private:
     static constexpr double kPillZoom = 0.55; ///< below it, the text of a pill is illegible
     static constexpr int kTightPercent = 85; ///< a fuller bar is amber
 
+    [[nodiscard]] Lettering readableDetail() const;
     [[nodiscard]] static QRectF squareAt(const QPointF &center, double side);
     [[nodiscard]] static bool hasMeters(const CanvasItem &item);
     /// Whether drawSigns marks its trouble, with a sign that is larger than the card's own mark.
@@ -60,6 +61,9 @@ private:
     void drawSecondLine(const CanvasItem &item, const QRectF &room);
     void drawTile(const QRectF &area, const CanvasItem &item);
     void drawPill(const QRectF &area, const QString &text, CanvasLook::Hue hue);
+    /// At any zoom, but only if the whole text fits at a readable size.
+    void drawIfReadable(const QRectF &room, const QString &text, const QColor &color);
+    /// Only from near. The text keeps a readable size as far as `room` allows.
     void drawDetail(const QRectF &room,
         const QString &text,
         const QColor &color,

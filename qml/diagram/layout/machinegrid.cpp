@@ -22,6 +22,8 @@ constexpr double kDiskLine = 30;
 constexpr double kNetworkPitch = 46;
 constexpr double kRegionHeader = 48;
 constexpr double kAreaInset = 12;
+constexpr double kLabelMargin = 10; ///< between the label of a network and the lines
+constexpr double kLabelGrowth = 1.3; ///< of a text, when the diagram is zoomed out
 
 /// The machines of one host stand in columns. A gutter beside each column carries the lines of the
 /// machines that have others below them.
@@ -158,14 +160,20 @@ private:
     /// Of the column left of the hosts. The labels of networks reach on to the first line.
     [[nodiscard]] double labelWidth() const
     {
-        double width = 120;
-        for (const CanvasItem *item : all(Shape::Row) + all(Shape::Network) + all(Shape::Area)) {
-            const double texts = std::max({textWidth(item->title, kNameText),
-                textWidth(item->detail, kDetailText),
-                textWidth(item->footer, kDetailText)});
+        const double firstLine = kHostInset + (m_cardWidth - (m_lanes - 1) * kLanePitch) / 2;
+        double width = 136;
+        for (const CanvasItem *item : all(Shape::Row) + all(Shape::Area)) {
             if (item->kind != ItemKind::Provider) {
-                width = std::max(width, texts + (item->shape == Shape::Network ? -16 : 24));
+                width = std::max({width,
+                    textWidth(item->title, kNameText) + 24,
+                    textWidth(item->detail, kDetailText) + 24,
+                    textWidth(item->footer, kDetailText) + 24});
             }
+        }
+        for (const CanvasItem *network : all(Shape::Network)) {
+            width = std::max(width,
+                std::ceil(kLabelGrowth * textWidth(network->title, kNameText) + kNetworkLabelGap
+                    + textWidth(network->detail, kDetailText) + kLabelMargin - firstLine));
         }
         return width;
     }
@@ -234,11 +242,11 @@ private:
 
     void placeBuses()
     {
+        m_bottom += all(Shape::Network).isEmpty() ? 0 : 14;
         for (CanvasItem *network : all(Shape::Network)) {
-            network->area = {m_left, m_bottom + 8, m_right - m_left, kNetworkPitch};
+            network->area = {m_left, m_bottom, m_right - m_left, kNetworkPitch};
             m_bottom += kNetworkPitch;
         }
-        m_bottom += all(Shape::Network).isEmpty() ? 0 : 8;
         for (CanvasItem *balancer : all(Shape::Balancer)) {
             balancer->area = {
                 m_hostsLeft, m_bottom + kCardGap, m_right - m_hostsLeft - kHostInset, kCardHeight};
@@ -290,28 +298,26 @@ private:
     /// The endpoint takes the last gap between the lines that is wide enough, or lengthens them.
     void placeNetworkLabels(const QList<double> &lines)
     {
-        constexpr double kMargin = 10;
-        constexpr double kGrowth = 1.3; // of the texts, when the diagram is zoomed out
         double labelsEnd = m_left;
         for (CanvasItem *network : all(Shape::Network)) {
-            const double wanted = kGrowth * textWidth(network->title, kNameText)
-                + kGrowth * textWidth(network->detail, kDetailText) + kMargin;
+            const double wanted = kLabelGrowth * textWidth(network->title, kNameText)
+                + kLabelGrowth * textWidth(network->detail, kDetailText) + kLabelMargin;
             network->extent = network->area;
-            network->extent.setRight(
-                std::min(m_left + wanted, lines.isEmpty() ? m_right : lines.first() - kMargin));
+            network->extent.setRight(std::min(
+                m_left + wanted, lines.isEmpty() ? m_right : lines.first() - kLabelMargin));
             labelsEnd = std::max(labelsEnd, network->extent.right());
         }
         for (CanvasItem *endpoint : all(Shape::Endpoint)) {
             const double width = pillWidth(endpoint->title);
-            const QList<double> edges = QList {labelsEnd} + lines + QList {m_right + kMargin};
+            const QList<double> edges = QList {labelsEnd} + lines + QList {m_right + kLabelMargin};
             qsizetype gap = edges.size() - 1;
-            while (gap > 0 && edges.at(gap) - edges.at(gap - 1) < width + 2 * kMargin) {
+            while (gap > 0 && edges.at(gap) - edges.at(gap - 1) < width + 2 * kLabelMargin) {
                 --gap;
             }
             if (gap == 0) {
-                m_right = edges.at(edges.size() - 2) + kMargin + width;
+                m_right = edges.at(edges.size() - 2) + kLabelMargin + width;
             }
-            const double right = gap == 0 ? m_right : edges.at(gap) - kMargin;
+            const double right = gap == 0 ? m_right : edges.at(gap) - kLabelMargin;
             endpoint->area = {right - width,
                 m_scene.find(endpoint->container)->area.center().y() - kPillHeight - 6,
                 width,

@@ -23,6 +23,7 @@ inline constexpr double kHostHeader = 62;
 inline constexpr double kMeterWidth = 136; ///< of the CPU and RAM bars of a host
 inline constexpr double kLabelHeight = 16;
 inline constexpr double kPillHeight = 22;
+inline constexpr double kNetworkLabelGap = 8; ///< between the name of a network and its range
 inline constexpr double kNoteInset = 12;
 inline constexpr double kNoteLine = 18;
 

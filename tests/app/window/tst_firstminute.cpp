@@ -224,6 +224,7 @@ private Q_SLOTS:
     {
         workspace().selection.reveal(kHost);
         clickLive(u"now.drill.power-cut"_s);
+        QCOMPARE(canvas().property("drillText").toString(), u"Drill running: pve has no power"_s);
         QTRY_COMPARE_WITH_TIMEOUT(canvas().items()->find(kHost)->state, ItemState::Failed, kLong);
         QVERIFY(!canvas().items()->find(kHost)->capacity.first().isKnown);
         QTRY_VERIFY_WITH_TIMEOUT(
@@ -233,9 +234,10 @@ private Q_SLOTS:
         QTest::mouseClick(drawing(), Qt::LeftButton, {}, pointOn(kHost));
         QTRY_VERIFY(see(u"cause.host/home/pve"_s) || see(u"cause.provider/home"_s));
         CASTELLO_SAYS(test::labelsIn(see(u"health"_s)), u"other item");
-        m_stage->window->findChild<Workbench *>()->reveal(u"drills"_s);
+        Q_EMIT canvas().drillWanted();
         awaitReport(u"etcd members: no quorum for"_s);
         awaitReport(u"Flux: the application was unavailable"_s);
+        QCOMPARE(canvas().property("drillText").toString(), QString());
         QTRY_COMPARE(canvas().attentionCount(), 0);
         QVERIFY(
             m_stage->window->findChild<LivingTable *>(u"drillEvents"_s)->model()->rowCount() > 0);

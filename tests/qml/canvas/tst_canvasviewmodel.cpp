@@ -261,12 +261,11 @@ void TestCanvasViewModel::nothingFittedLiesBelowTheZoomBar()
     Canvas canvas;
     CanvasViewport *viewport = canvas.model.viewport();
     constexpr double kBarTop = 12 + 32; // Canvas.qml: its margin and its height
-    constexpr double kBarLeft = 12 + 156;
     const auto isClear = [&] {
         const QRectF all = canvas.model.bounds();
         const QPointF corner = viewport->toView(all.bottomRight());
         return (corner.y() < viewport->size().height() - kBarTop
-                   || corner.x() < viewport->size().width() - kBarLeft)
+                   || viewport->property("fillsHeight").toBool()) // then the bar is at the top
             && viewport->visibleArea().contains(all);
     };
     for (const QSizeF &size : {QSizeF(900, 500), QSizeF(480, 380)}) {

@@ -78,6 +78,28 @@ private Q_SLOTS:
         }
     }
 
+    void aFittedDiagramIsCentredAndClearOfTheZoomBar_data()
+    {
+        QTest::addColumn<QSize>("size");
+        QTest::addRow("Design") << QSize(920, 810);
+        QTest::addRow("Operate") << QSize(960, 590);
+        QTest::addRow("Operate at 1366x768") << QSize(910, 460);
+        QTest::addRow("narrow") << QSize(620, 380);
+    }
+
+    void aFittedDiagramIsCentredAndClearOfTheZoomBar()
+    {
+        QFETCH(const QSize, size);
+        CanvasStage stage(contentOf(sourcePath(u"resources/samples/homelab.castle.yaml"_s)), size);
+        stage.widget.show();
+        const CanvasViewport *viewport = stage.model.viewport();
+        const QRectF diagram(viewport->toView(stage.model.bounds().topLeft()),
+            viewport->toView(stage.model.bounds().bottomRight()));
+        const QQuickItem *bar = stage.item(u"zoomBar"_s);
+        QVERIFY(!bar->mapRectToScene(bar->boundingRect()).intersects(diagram));
+        QCOMPARE_LE(std::abs(diagram.center().x() - size.width() / 2.0), 1.0);
+    }
+
     void movesNothingUnderThePointer()
     {
         CanvasStage stage(sampleCastleText());

@@ -4,6 +4,7 @@
 #include "model/castle/machine.h"
 #include "qml/diagram/drawing/drawscene.h"
 #include "qml/diagram/scenebuilder.h"
+#include "qml/workspace/pendingedits.h"
 #include "tests/support/castlebuilder.h"
 
 #include <QTest>
@@ -56,6 +57,7 @@ struct Cluster
         addCardFacts(snapshot, items);
         items.removeIf([](const HealthItem &item) { return !item.needsAttention(); });
         snapshot.troubles = troubleStates(items, castle);
+        snapshot.symptoms = troubleSymptoms(items);
         live.publish(snapshot);
     }
 
@@ -111,6 +113,46 @@ private Q_SLOTS:
         QCOMPARE(areasOf(cluster.scene()), areasOf(before));
         ++cluster.castle.groups[0].cores;
         QVERIFY(cluster.textsAt(1).contains(u"1 of 3 failed"));
+    }
+
+    void aCardInTroubleNamesItsSymptomAndNothingMoves()
+    {
+        Cluster cluster;
+        const Scene before = cluster.scene();
+        const auto degradedVolume = [](const QString &name) {
+            return HealthItem {.kind = HealthKind::Volume,
+                .name = name,
+                .items = {u"components.longhorn"_s},
+                .state = HealthState::Degraded,
+                .reason = u"degraded"_s};
+        };
+        cluster.observe({{.name = u"worker-1"_s,
+                             .items = {kWorker},
+                             .state = HealthState::Failed,
+                             .reason = u"Stopped"_s},
+            degradedVolume(u"one"_s),
+            degradedVolume(u"other"_s),
+            {.kind = HealthKind::Workload,
+                .name = u"blog/blog"_s,
+                .items = {u"apps.blog"_s},
+                .state = HealthState::Degraded,
+                .reason = u"MachineDown"_s,
+                .words = u"1 of 2 ready"_s}});
+        for (const double zoom : {1.0, 0.6}) {
+            QVERIFY(cluster.textsAt(zoom).contains(u"Stopped"));
+            QVERIFY(cluster.textsAt(zoom).contains(u"1 of 2 ready"));
+        }
+        QCOMPARE(cluster.textsAt(1).filter(u"2 volume").size(), 1);
+        QCOMPARE(areasOf(cluster.scene()), areasOf(before));
+    }
+
+    void anUpgradeCountsItsMachinesInsteadOfNamingThem()
+    {
+        Cluster cluster;
+        ++cluster.castle.groups[0].cores;
+        cluster.castle.apps[u"wiki"_s].image = u"wiki:1"_s;
+        const QString summary = summaryOf(pendingEdits(cluster.castle, cluster.live));
+        QVERIFY2(summary.startsWith(u"+ wiki   ~ 3 machine"), qPrintable(summary));
     }
 
     void aMachineShowsItsFullestDiskOnlyWhileItIsKnown()

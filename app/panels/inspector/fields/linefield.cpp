@@ -98,7 +98,9 @@ void LineField::display(const FieldState &state)
     showApply(false);
     m_line->setText(state.text);
     m_line->setCursorPosition(0);
-    m_line->setPlaceholderText(state.isMixed ? tr("values differ") : state.fallback);
+    m_line->setPlaceholderText(state.isMixed ? tr("values differ")
+            : state.fallback.isEmpty()       ? tr("not set")
+                                             : state.fallback);
 }
 
 bool LineField::eventFilter(QObject *watched, QEvent *event)
