@@ -1298,7 +1298,7 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>%1 of lab time</source>
+        <source>Last %1</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -1433,11 +1433,11 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Events · the failure ends after %1</source>
+        <source>Drill ending: the cluster is recovering</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Drill ending: the cluster is recovering</source>
+        <source>The failure lasts %1 of lab time</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -5089,6 +5089,10 @@ Click to add it, or drag it onto the canvas.</source>
         <source>Next problem (%1)</source>
         <translation type="unfinished"></translation>
     </message>
+    <message>
+        <source>Talos images…</source>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
     <name>castello::ProblemsView</name>
@@ -5399,6 +5403,10 @@ Click to add it, or drag it onto the canvas.</source>
     </message>
     <message>
         <source>Reschedule pods</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>If it stays off, reschedule the pods: those with a volume do not move by themselves.</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -6817,14 +6825,6 @@ Runs after: %2</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Compare this fingerprint with those that your Git host publishes:
-
-%1
-
-The key is added to ~/.ssh/known_hosts, and Flux will trust it too.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>Use a passphrase file for secrets</source>
         <translation type="unfinished"></translation>
     </message>
@@ -6850,6 +6850,10 @@ The key is added to ~/.ssh/known_hosts, and Flux will trust it too.</source>
     </message>
     <message>
         <source>Use and test this URL</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Compare this fingerprint with those that your Git host publishes. The key is added to ~/.ssh/known_hosts, and Flux will trust it too.</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -14212,10 +14216,6 @@ The key is added to ~/.ssh/known_hosts, and Flux will trust it too.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>make sure that this computer can reach the Image Factory, set sources.imageFactory to your own, or upload the image from a file</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>choose an available version; the newest is %1</source>
         <translation type="unfinished"></translation>
     </message>
@@ -14668,10 +14668,6 @@ The key is added to ~/.ssh/known_hosts, and Flux will trust it too.</source>
     </message>
     <message>
         <source>%1 has no castle ID (metadata.id), so its machines could not be distinguished from those of other castles. “castello new FILE --from THIS” writes a copy with an ID; or rehearse this castle with --provider lab</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>No device responds at the addresses that the next deploy will use. Keep them out of your DHCP range.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -19870,6 +19866,34 @@ The key is added to ~/.ssh/known_hosts, and Flux will trust it too.</source>
         <source>Kubernetes endpoint (set one of these)</source>
         <translation type="unfinished"></translation>
     </message>
+    <message>
+        <source>Result: everything stayed available.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Result: unavailable for some time: %1.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>check this computer&apos;s internet connection; without one, set sources.imageFactory to your own, or upload the image from a file</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>No other device responds. Keep these addresses out of your DHCP range: %1.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The machines are connected to these networks: %1.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Talos config of %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Failure drill: cut the power of %1</source>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
     <name>castello::TextPanel</name>
@@ -20453,6 +20477,10 @@ The key is added to ~/.ssh/known_hosts, and Flux will trust it too.</source>
     </message>
     <message>
         <source>Open in Code mode</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Talos config</source>
         <translation type="unfinished"></translation>
     </message>
 </context>

@@ -1300,8 +1300,8 @@ Non invia a nessuno informazioni su di te. Licenza: Apache 2.0.</translation>
         <translation>Stato nel tempo</translation>
     </message>
     <message>
-        <source>%1 of lab time</source>
-        <translation>%1 di tempo del lab</translation>
+        <source>Last %1</source>
+        <translation>Ultimi %1</translation>
     </message>
 </context>
 <context>
@@ -1435,12 +1435,12 @@ Non invia a nessuno informazioni su di te. Licenza: Apache 2.0.</translation>
         <translation>Tutti gli eventi</translation>
     </message>
     <message>
-        <source>Events · the failure ends after %1</source>
-        <translation>Eventi · il guasto termina dopo %1</translation>
-    </message>
-    <message>
         <source>Drill ending: the cluster is recovering</source>
         <translation>Fine dell&apos;esercitazione: ripristino in corso</translation>
+    </message>
+    <message>
+        <source>The failure lasts %1 of lab time</source>
+        <translation>Il guasto dura %1 di tempo del lab</translation>
     </message>
 </context>
 <context>
@@ -5095,6 +5095,10 @@ Fai clic per aggiungerlo, o trascinalo sul canvas.</translation>
         <source>Next problem (%1)</source>
         <translation>Problema successivo (%1)</translation>
     </message>
+    <message>
+        <source>Talos images…</source>
+        <translation>Immagini Talos…</translation>
+    </message>
 </context>
 <context>
     <name>castello::ProblemsView</name>
@@ -5406,6 +5410,10 @@ Fai clic per aggiungerlo, o trascinalo sul canvas.</translation>
     <message>
         <source>Reschedule pods</source>
         <translation>Ripianifica i pod</translation>
+    </message>
+    <message>
+        <source>If it stays off, reschedule the pods: those with a volume do not move by themselves.</source>
+        <translation>Se resta spento, ripianifica i pod: quelli con un volume non si spostano da soli.</translation>
     </message>
 </context>
 <context>
@@ -6824,18 +6832,6 @@ Viene eseguito dopo: %2</translation>
         <translation>Considerare attendibile la chiave SSH di %1?</translation>
     </message>
     <message>
-        <source>Compare this fingerprint with those that your Git host publishes:
-
-%1
-
-The key is added to ~/.ssh/known_hosts, and Flux will trust it too.</source>
-        <translation>Confronta questa impronta con quelle pubblicate dal tuo servizio Git:
-
-%1
-
-La chiave viene aggiunta a ~/.ssh/known_hosts e sarà attendibile anche per Flux.</translation>
-    </message>
-    <message>
         <source>Use a passphrase file for secrets</source>
         <translation>Usa un file con passphrase per i segreti</translation>
     </message>
@@ -6862,6 +6858,10 @@ La chiave viene aggiunta a ~/.ssh/known_hosts e sarà attendibile anche per Flux
     <message>
         <source>Use and test this URL</source>
         <translation>Usa e prova questo URL</translation>
+    </message>
+    <message>
+        <source>Compare this fingerprint with those that your Git host publishes. The key is added to ~/.ssh/known_hosts, and Flux will trust it too.</source>
+        <translation>Confronta questa impronta con quelle pubblicate dal tuo host Git. La chiave viene aggiunta a ~/.ssh/known_hosts e anche Flux la considererà attendibile.</translation>
     </message>
 </context>
 <context>
@@ -14225,10 +14225,6 @@ La chiave viene aggiunta a ~/.ssh/known_hosts e sarà attendibile anche per Flux
         <translation>impossibile interrogare la Image Factory per Talos %1: %2</translation>
     </message>
     <message>
-        <source>make sure that this computer can reach the Image Factory, set sources.imageFactory to your own, or upload the image from a file</source>
-        <translation>verifica che questo computer raggiunga la Image Factory, indica la tua in sources.imageFactory, oppure carica l&apos;immagine da un file</translation>
-    </message>
-    <message>
         <source>choose an available version; the newest is %1</source>
         <translation>scegli una versione disponibile; la più recente è %1</translation>
     </message>
@@ -14682,10 +14678,6 @@ La chiave viene aggiunta a ~/.ssh/known_hosts e sarà attendibile anche per Flux
     <message>
         <source>%1 has no castle ID (metadata.id), so its machines could not be distinguished from those of other castles. “castello new FILE --from THIS” writes a copy with an ID; or rehearse this castle with --provider lab</source>
         <translation>%1 non ha un ID del castello (metadata.id), quindi le sue macchine non si distinguerebbero da quelle di altri castelli. “castello new FILE --from THIS” ne scrive una copia con un ID; oppure prova questo castello con --provider lab</translation>
-    </message>
-    <message>
-        <source>No device responds at the addresses that the next deploy will use. Keep them out of your DHCP range.</source>
-        <translation>Nessun dispositivo risponde agli indirizzi che userà il prossimo deploy. Tienili fuori dall&apos;intervallo DHCP.</translation>
     </message>
     <message>
         <source>%1 is only an example; set the URL of your own repository in the castle file</source>
@@ -19884,6 +19876,34 @@ La chiave viene aggiunta a ~/.ssh/known_hosts e sarà attendibile anche per Flux
         <source>Kubernetes endpoint (set one of these)</source>
         <translation>Endpoint di Kubernetes (impostane uno)</translation>
     </message>
+    <message>
+        <source>Result: everything stayed available.</source>
+        <translation>Risultato: tutto è rimasto disponibile.</translation>
+    </message>
+    <message>
+        <source>Result: unavailable for some time: %1.</source>
+        <translation>Risultato: non disponibili per un certo tempo: %1.</translation>
+    </message>
+    <message>
+        <source>check this computer&apos;s internet connection; without one, set sources.imageFactory to your own, or upload the image from a file</source>
+        <translation>controlla la connessione a Internet di questo computer; se manca, imposta sources.imageFactory sulla tua, oppure carica l&apos;immagine da un file</translation>
+    </message>
+    <message>
+        <source>No other device responds. Keep these addresses out of your DHCP range: %1.</source>
+        <translation>Nessun altro dispositivo risponde. Tieni questi indirizzi fuori dall&apos;intervallo DHCP: %1.</translation>
+    </message>
+    <message>
+        <source>The machines are connected to these networks: %1.</source>
+        <translation>Le macchine sono collegate a queste reti: %1.</translation>
+    </message>
+    <message>
+        <source>Talos config of %1</source>
+        <translation>Configurazione Talos di %1</translation>
+    </message>
+    <message>
+        <source>Failure drill: cut the power of %1</source>
+        <translation>Esercitazione: togli la corrente a %1</translation>
+    </message>
 </context>
 <context>
     <name>castello::TextPanel</name>
@@ -20468,6 +20488,10 @@ La chiave viene aggiunta a ~/.ssh/known_hosts e sarà attendibile anche per Flux
     <message>
         <source>Open in Code mode</source>
         <translation>Apri in Codice</translation>
+    </message>
+    <message>
+        <source>Talos config</source>
+        <translation>Config. Talos</translation>
     </message>
 </context>
 <context>

@@ -14,6 +14,12 @@ void confirm(QWidget *parent, const Confirmation &confirmation, const std::funct
 {
     QMessageBox *box = makeQuestion(
         parent, confirmation.name + u"Question"_s, confirmation.question, confirmation.explanation);
+    if (!confirmation.code.isEmpty()) {
+        box->setTextFormat(Qt::RichText);
+        box->setText(confirmation.question.toHtmlEscaped());
+        box->setInformativeText(u"<p>%1</p><pre>%2</pre>"_s.arg(
+            confirmation.explanation.toHtmlEscaped(), confirmation.code.toHtmlEscaped()));
+    }
     box->addButton(QMessageBox::Cancel);
     const QPushButton *agree = addAnswer(box,
         confirmation.name,

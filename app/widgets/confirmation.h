@@ -17,6 +17,7 @@ struct Confirmation
     QString explanation; ///< what is lost, and what is not
     QString agree; ///< on the button: what is done
     bool isHarmless = false;
+    QString code {}; ///< shown below the explanation in a fixed-width font, such as a fingerprint
 };
 
 /// Asks without holding up the window; “no” is what Return answers. `then` is done when a person

@@ -6,6 +6,7 @@
 #include "app/widgets/focus.h"
 #include "app/widgets/parts.h"
 #include "app/widgets/style/icons.h"
+#include "model/base/text.h"
 #include "model/health/rootcauses.h"
 
 #include <QAccessible>
@@ -33,7 +34,7 @@ QLabel *makeLabel(const QString &name, QWidget *parent)
 
 } // namespace
 
-StatusLine::StatusLine(Workspace *workspace, QWidget *parent)
+StatusLine::StatusLine(Workspace *workspace, QAction *backUp, QWidget *parent)
     : QStatusBar(parent)
     , m_workspace(workspace)
 
@@ -41,6 +42,7 @@ StatusLine::StatusLine(Workspace *workspace, QWidget *parent)
     , m_elsewhere(makeLabel(u"deployedElsewhere"_s, this))
     , m_plan(makeLabel(u"planState"_s, this))
     , m_health(new QPushButton(this))
+    , m_backUp(newButton(u"statusBackUp"_s, backUp, u"link"_s))
     , m_problems(new QPushButton(this))
 {
     setObjectName(u"statusLine"_s);
@@ -53,6 +55,8 @@ StatusLine::StatusLine(Workspace *workspace, QWidget *parent)
     m_problems->setToolTip(tr("Shows the problems"));
     addWidget(m_health);
     addWidget(m_world, 1);
+    m_backUp->setText(Text::tr("Back up now"));
+    addPermanentWidget(m_backUp);
     addPermanentWidget(m_elsewhere);
     addPermanentWidget(m_plan);
     addPermanentWidget(m_problems);
@@ -140,6 +144,10 @@ void StatusLine::showWorld()
     const HealthModel &health = *m_workspace->monitor.health();
     const QStringList machines {tr("%1: %2", "place: how it stands").arg(place, state)};
     m_world->setText((machines + healthPhrases(health.items(), health.now())).join(u"  ·  "));
+    setShown(m_backUp,
+        m_workspace->session.castle().components.backups && !m_workspace->run.isBusy()
+            && !backupSummaryOf(health.items()).unprotected.isEmpty(),
+        m_problems);
     showElsewhere(view ? view->elsewhere : QList<OtherDeployment>());
 }
 

@@ -18,8 +18,8 @@ class StatusLine : public QStatusBar
 {
     Q_OBJECT
 public:
-    /// `workspace` must outlive it.
-    explicit StatusLine(Workspace *workspace, QWidget *parent = nullptr);
+    /// Both must outlive it. `backUp` is offered while a volume has no backup.
+    StatusLine(Workspace *workspace, QAction *backUp, QWidget *parent = nullptr);
 
     /// Adds a button for the command at the right end.
     void offer(QAction *command);
@@ -41,6 +41,7 @@ private:
     QLabel *m_elsewhere;
     QLabel *m_plan;
     QPushButton *m_health;
+    QPushButton *m_backUp;
     QPushButton *m_problems;
 };
 

@@ -29,7 +29,11 @@ namespace {
 qsizetype pendingChanges(const Workspace &workspace)
 {
     const LiveState &live = workspace.live;
-    const qsizetype edits = pendingEdits(workspace.session.castle(), live).size();
+    const QStringList paths = pendingEdits(workspace.session.castle(), live).keys();
+    // The machines that an upgrade changes are counted, and not the setting that causes it.
+    const bool isCountedTwice
+        = paths.contains(QString()) && std::ranges::contains(paths, ItemKind::Machine, itemKindAt);
+    const qsizetype edits = paths.size() - (isCountedTwice ? 1 : 0);
     if (edits > 0 || live.isRunning() || !live.isPlanCurrent()
         || live.plan()->purpose != Plan::Purpose::Deploy) {
         return edits;

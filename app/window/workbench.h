@@ -52,6 +52,8 @@ public:
     /// The same, and the keyboard goes there.
     void goTo(const QString &id);
     void conceal(const QString &id);
+    /// Focuses the inspector's field for this dotted path of the castle file.
+    void editSetting(const QString &path);
     /// Opens or closes the panel with Problems, Plan, Run and History.
     void toggleActivity();
     /// The parts that are shown, for F6.

@@ -98,6 +98,12 @@ void Workbench::addDesignPanels()
         m_canvas, &CanvasView::inspectorWanted, this, [inspector] { inspector()->editFirst(); });
 }
 
+void Workbench::editSetting(const QString &path)
+{
+    reveal(u"inspector"_s);
+    static_cast<InspectorPanel *>(m_panels[u"inspector"_s]->content())->editFieldAt(path);
+}
+
 void Workbench::addRail()
 {
     m_rail = new LazyPanel(u"rail"_s, tr("Sidebar"), [this] {
@@ -196,11 +202,13 @@ void Workbench::addActivityPanels()
             &ProblemsPanel::connectWanted,
             m_actions->action(u"castle.connect"_s),
             &QAction::trigger);
+        connect(problems,
+            &ProblemsPanel::imagesWanted,
+            m_actions->action(u"castle.images"_s),
+            &QAction::trigger);
         connect(problems, &ProblemsPanel::fieldWanted, this, [this](const QString &path) {
             if (m_mode == Mode::Design) {
-                reveal(u"inspector"_s);
-                static_cast<InspectorPanel *>(m_panels[u"inspector"_s]->content())
-                    ->editFieldAt(path);
+                editSetting(path);
             }
         });
         return problems;

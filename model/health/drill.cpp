@@ -64,15 +64,32 @@ QString addressesLine(const Vitals &before, const Vitals &after)
               .arg(moved.join(", "_L1));
 }
 
+bool wasDown(const QList<Vitals> &samples, qsizetype which)
+{
+    return std::ranges::any_of(
+        samples, [which](const Vitals &sample) { return !sample.gauges.value(which).isServing(); });
+}
+
+QString unavailableLine(const QList<Vitals> &samples)
+{
+    QStringList names;
+    for (qsizetype which = 0; which < samples.first().gauges.size(); ++which) {
+        if (wasDown(samples, which)) {
+            names << samples.first().gauges.at(which).title();
+        }
+    }
+    return names.isEmpty()
+        ? Text::tr("Result: everything stayed available.")
+        : Text::tr("Result: unavailable for some time: %1.").arg(names.join(", "_L1));
+}
+
 QStringList outageLines(const QList<Vitals> &samples)
 {
     QStringList waiting;
     QStringList replaced;
     for (qsizetype which = 0; which < samples.first().gauges.size(); ++which) {
         const Gauge &gauge = samples.first().gauges.at(which);
-        const auto isDown
-            = [which](const Vitals &sample) { return !sample.gauges.value(which).isServing(); };
-        if (gauge.kind == Gauge::Kind::Application && std::ranges::any_of(samples, isDown)) {
+        if (gauge.kind == Gauge::Kind::Application && wasDown(samples, which)) {
             (gauge.hasOwnVolume ? waiting : replaced) << gauge.name;
         }
     }
@@ -165,6 +182,9 @@ QStringList drillReport(const Drill &drill,
     std::optional<std::chrono::milliseconds> named)
 {
     QStringList lines;
+    if (drill.kind < Drill::Kind::Dhcp) {
+        lines << unavailableLine(samples);
+    }
     if (drill.isEndedEarly) {
         lines << Text::tr("Duration: you ended the failure early, so its effects may be smaller.");
     }

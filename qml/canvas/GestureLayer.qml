@@ -41,16 +41,16 @@ Item {
             height: width
             objectName: "connector"
             radius: width / 2
-            width: 16
+            width: root.viewport.zoom < 0.6 ? 12 : 16
             x: middle.x - width / 2
             y: middle.y - height / 2
 
             MarkInk {
                 anchors.centerIn: parent
                 color: Theme.onAccent
-                height: 8
+                height: width
                 mark: MarkInk.Plus
-                width: 8
+                width: parent.width / 2
             }
         }
     }

@@ -72,7 +72,8 @@ class RealWindow(unittest.TestCase):
         self.screen.click("Zoom to fit the whole diagram")  # the Problems panel has covered the workers
         self.screen.click("Worker worker-2", "list item")
         self.screen.click("YAML", "page tab")
-        self.screen.find("worker-2.yaml", "label")
+        self.screen.find("worker-2", "label")
+        self.screen.find("Talos config", "label")
 
     def test_6_plans(self):
         self.screen.press("F8")

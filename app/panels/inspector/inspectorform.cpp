@@ -11,6 +11,8 @@
 #include "model/yaml/yamlpath.h"
 #include "qml/workspace/canvaslayout.h"
 
+#include <QVersionNumber>
+
 #include <algorithm>
 
 namespace castello {
@@ -59,6 +61,9 @@ public:
         }
         if (path.startsWith(u"versions.") && path != u"versions.contract") {
             field.suggestions = suggestedVersions(path.section(u'.', 1), m_castle.versions.talos);
+            std::ranges::sort(field.suggestions, std::greater(), [](QString version) {
+                return QVersionNumber::fromString(version.remove(u'v'));
+            });
         }
         return field;
     }

@@ -328,7 +328,7 @@ void InspectorPanel::refresh()
 void InspectorPanel::orderTab()
 {
     QList<QWidget *> parts = m_findingBox->findChildren<QWidget *>(Qt::FindDirectChildrenOnly);
-    chainTab(m_scroll,
+    chainTab(m_tabs->findChild<QTabBar *>(),
         parts
             + QList<QWidget *> {
                 m_formBox, m_editYaml, m_fold, m_advancedBox, m_open, m_duplicate, m_remove});

@@ -9,6 +9,8 @@
 #include "app/widgets/findbar.h"
 #include "app/widgets/parts.h"
 #include "model/document/textpaths.h"
+#include "model/edit/itempath.h"
+#include "model/generate/generators.h"
 #include "model/yaml/yamlpath.h"
 
 #include <QHideEvent>
@@ -82,7 +84,9 @@ void YamlTab::refresh()
     const QString path
         = fileOfItem(m_source->input().castle, state.preview, m_selection->current());
     FileContent content = editedContentOf(state, path);
-    m_name->setText(path.section(u'/', -1));
+    const bool isMachineConfig
+        = itemKindAt(itemOfFile(m_source->input().castle, path)) == ItemKind::Machine;
+    m_name->setText(isMachineConfig ? tr("Talos config") : path.section(u'/', -1));
     m_name->setToolTip(path);
     if (content.text != m_code->toPlainText()) {
         m_code->setPlainText(content.text);

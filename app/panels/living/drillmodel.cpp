@@ -61,8 +61,11 @@ QVariant DrillModel::data(const QModelIndex &index, int role) const
 
 QVariant DrillModel::headerData(int section, Qt::Orientation orientation, int role) const
 {
-    const QString course = m_samples.size() < 2 ? tr("State over time")
-                                                : tr("%1 of lab time").arg(durationText(elapsed()));
+    const QString course = m_samples.size() < 2
+        ? tr("State over time")
+        : tr("Last %1").arg(durationText(elapsed() < std::chrono::minutes(1)
+                  ? elapsed()
+                  : std::chrono::round<std::chrono::minutes>(elapsed())));
     return orientation == Qt::Horizontal && role == Qt::DisplayRole
         ? QStringList {tr("Component"), tr("Now"), course}.value(section)
         : QVariant();

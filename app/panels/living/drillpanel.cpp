@@ -98,7 +98,7 @@ DrillPanel::DrillPanel(Workspace *workspace, QAction *end, QWidget *parent)
     , m_events(new LivingTable(u"drillEvents"_s,
           tr("Events during the drill"),
           new BriefEvents(monitor().events(), this),
-          {u"00:00:00 MM"_s, u"deployment/blog/blog"_s, u"Reason"_s, QString()}))
+          {u"00:00:00 MM"_s, u"machine/worker-1"_s, u"Reason"_s, QString()}))
     , m_report(new RowDetails(u"drillReport"_s, tr("Report of the failure drill")))
     , m_job(&workspace->run)
 {
@@ -300,7 +300,7 @@ void DrillPanel::showProgress()
         m_title->setText(tr("Events during the drill"));
     } else {
         m_title->setText(
-            tr("Events · the failure ends after %1").arg(durationText(m_drill.duration)));
+            tr("The failure lasts %1 of lab time").arg(durationText(m_drill.duration)));
     }
     Q_EMIT runningTextChanged(!m_job.isOn() ? QString()
             : isRepaired()                  ? tr("Drill ending: the cluster is recovering")

@@ -266,7 +266,14 @@ QLayout *RootCauseView::newRemedy(const RootCause &group)
     for (QAction *action : std::as_const(own)) {
         add(action, group.cause.id());
     }
-    return newColumn({newParagraph(group.cause.diagnosis.remedy.text), buttons});
+    QBoxLayout *column = newColumn({newParagraph(group.cause.diagnosis.remedy.text)}, 6);
+    if (machines != nullptr) {
+        column->addWidget(newParagraph(tr("If it stays off, reschedule the pods: those with a "
+                                          "volume do not move by themselves."),
+            u"muted"_s));
+    }
+    column->addLayout(buttons);
+    return column;
 }
 
 void RootCauseView::applyRemedy(QAction *action, const QString &id)

@@ -8,6 +8,7 @@
 #include "app/providers/providerui.h"
 #include "app/widgets/focus.h"
 #include "app/widgets/parts.h"
+#include "app/widgets/sentence.h"
 #include "model/base/text.h"
 #include "model/document/allfixes.h"
 #include "model/edit/itempath.h"
@@ -62,7 +63,8 @@ bool isAboutProvider(const Diagnostic &diagnostic)
         = diagnostic.rule.endsWith("-missing"_L1) && diagnostic.subject.startsWith("providers."_L1);
     return lacksSomething || diagnostic.rule == "hosts-missing"_L1
         || diagnostic.rule.startsWith("provider-"_L1)
-        || diagnostic.rule.startsWith("preflight-"_L1);
+        || (diagnostic.rule.startsWith("preflight-"_L1)
+            && diagnostic.subject.startsWith("providers."_L1));
 }
 
 } // namespace
@@ -92,8 +94,8 @@ ProblemsPanel::ProblemsPanel(Workspace *workspace, QWidget *parent)
     m_pages = new QStackedLayout(this);
     m_pages->addWidget(list);
     m_pages->addWidget(nothing);
-    chainTab(
-        m_errors, {m_warnings, m_next, m_fixAll, m_view, m_detail, m_reveal, m_connect, m_fix});
+    chainTab(m_errors,
+        {m_warnings, m_next, m_fixAll, m_view, m_detail, m_reveal, m_connect, m_images, m_fix});
 
     connect(m_view, &ProblemsView::fixAsked, this, &ProblemsPanel::fix);
     connect(m_view, &ProblemsView::revealAsked, this, &ProblemsPanel::reveal);
@@ -161,9 +163,12 @@ QWidget *ProblemsPanel::makeDetail()
     m_connect->setObjectName(u"problemConnect"_s);
     m_connect->setToolTip(providerUis().first().connectPurpose);
     connect(m_connect, &QPushButton::clicked, this, &ProblemsPanel::connectWanted);
+    m_images = newButton(u"problemImages"_s, tr("Talos images…"));
+    connect(m_images, &QPushButton::clicked, this, &ProblemsPanel::imagesWanted);
     row->addWidget(m_detail, 1);
     row->addWidget(m_reveal, 0, Qt::AlignTop);
     row->addWidget(m_connect, 0, Qt::AlignTop);
+    row->addWidget(m_images, 0, Qt::AlignTop);
     row->addWidget(m_fix, 0, Qt::AlignTop);
     return box;
 }
@@ -214,13 +219,15 @@ void ProblemsPanel::showDetail()
     setShown(m_reveal, diagnostic != nullptr && !itemOf(diagnostic->subject).isEmpty(), m_view);
     setShown(m_fix, hasFix, m_view);
     setShown(m_connect, diagnostic != nullptr && isAboutProvider(*diagnostic), m_view);
+    setShown(m_images, diagnostic != nullptr && diagnostic->rule == "preflight-image"_L1, m_view);
     if (hasFix) {
         m_fix->setText(diagnostic->fix->name);
     }
     m_detail->setText(diagnostic == nullptr
             ? tr("Select a problem to see its explanation and how to fix it.")
-            : diagnostic->detail.isEmpty() ? placeOf(*diagnostic)
-                                           : diagnostic->detail);
+            : diagnostic->detail.isEmpty()
+            ? placeOf(*diagnostic)
+            : asSentence(diagnostic->detail, m_workspace->session.castle()));
 }
 
 const Diagnostic *ProblemsPanel::at(const QModelIndex &shown) const

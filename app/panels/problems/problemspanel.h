@@ -41,6 +41,7 @@ public Q_SLOTS:
 
 Q_SIGNALS:
     void connectWanted(); ///< to the provider that a problem is about
+    void imagesWanted();
     void fieldWanted(const QString &path); ///< of the selected item
 
 private:
@@ -65,6 +66,7 @@ private:
     QPushButton *m_next = nullptr;
     QPushButton *m_fixAll = nullptr;
     QPushButton *m_connect = nullptr;
+    QPushButton *m_images = nullptr;
     QPushButton *m_reveal = nullptr;
     QPushButton *m_fix = nullptr;
     QLabel *m_detail = nullptr;

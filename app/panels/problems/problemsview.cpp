@@ -118,6 +118,15 @@ void ProblemsView::setModel(QAbstractItemModel *model)
     }
 }
 
+void ProblemsView::focusInEvent(QFocusEvent *event)
+{
+    QTreeView::focusInEvent(event);
+    if (event->reason() != Qt::MouseFocusReason && !selectionModel()->hasSelection()) {
+        setCurrentIndex(
+            currentIndex()); // selects it, so that the arrow keys start from a visible row
+    }
+}
+
 void ProblemsView::keyPressEvent(QKeyEvent *event)
 {
     const bool isEnter = event->key() == Qt::Key_Return || event->key() == Qt::Key_Enter;

@@ -181,6 +181,18 @@ void SetupPage::showEvent(QShowEvent *event)
 {
     QWidget::showEvent(event);
     m_status->setWatched(true);
+    // Queued, because the window focuses the page after showing it.
+    QMetaObject::invokeMethod(this, &SetupPage::focusNextStep, Qt::QueuedConnection);
+}
+
+void SetupPage::focusNextStep()
+{
+    if (isVisible() && isAncestorOf(window()->focusWidget())) {
+        m_again->setFocus();
+        m_isFocusParked = true;
+        m_shown.clear();
+        refresh();
+    }
 }
 
 void SetupPage::hideEvent(QHideEvent *event)
@@ -221,13 +233,16 @@ void SetupPage::refresh()
         return;
     }
     const QWidget *focus = window()->focusWidget();
-    const QString focused = isAncestorOf(focus) ? focus->objectName() : QString();
+    QString focused = isAncestorOf(focus) ? focus->objectName() : QString();
     if (focused.startsWith(u"setup.")) {
+        if (focus->property("role") == u"primary"_s) {
+            focused.clear(); // the focus follows the next step
+        }
         m_again->setFocus(); // in case that button does not come back
         m_isFocusParked = true;
     }
     clearLayout(m_cards);
-    // Go on from the current step, although its edit has made “Save” the first open step again.
+    // Go on from the current step, although the user may have skipped an earlier one.
     auto next = std::ranges::find_if(checks, [this](const SetupCheck &it) {
         return it.topic >= m_currentTopic && it.isStep() && !it.isReady();
     });

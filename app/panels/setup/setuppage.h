@@ -37,6 +37,7 @@ protected:
 private:
     void refresh();
     void revealFocus();
+    void focusNextStep();
     [[nodiscard]] QWidget *newCard(const SetupCheck &check, bool isNext);
     [[nodiscard]] QLayout *newFixes(SetupTopic topic, const SetupRow &row, bool isNext);
 

@@ -48,6 +48,12 @@ QList<QAction *> findablesOf(
                     workbench->goTo(u"canvas"_s);
                 });
         }
+        if (item.kind == ItemKind::Machine) {
+            add(Text::tr("Talos config of %1").arg(item.title), [=, path = item.path] {
+                workspace->selection.select(path);
+                workbench->setMode(Workbench::Mode::Code);
+            });
+        }
     }
     if (auto *maximise = workbench->findChild<QPushButton *>(u"maximiseMonitors"_s);
         maximise->isVisible()) {
@@ -55,10 +61,7 @@ QList<QAction *> findablesOf(
     }
     add(Text::tr("Edit the versions, to upgrade Talos or Kubernetes"), [=] {
         workspace->selection.select({});
-        workbench->goTo(u"inspector"_s);
-        if (auto *field = workbench->findChild<QWidget *>(u"field.talos"_s)) {
-            field->setFocus(Qt::ShortcutFocusReason);
-        }
+        workbench->editSetting(u"versions.talos"_s);
     });
     for (const QString &chart : workspace->session.castle().charts.keys()) {
         add(Text::tr("Helm values of %1").arg(chart),
@@ -86,6 +89,14 @@ QList<QAction *> findablesOf(
                 workspace->monitor.setSubject(id);
                 workbench->goTo(u"logs"_s);
             });
+        }
+        if (QAction *drill = actions.action(u"drill.power-cut"_s);
+            item.kind == HealthKind::Host && drill->isEnabled()) {
+            add(Text::tr("Failure drill: cut the power of %1").arg(item.name.section(u'/', -1)),
+                [=, id = item.id()] {
+                    workspace->monitor.setSubject(id);
+                    drill->trigger();
+                });
         }
     }
     return all;

@@ -39,8 +39,9 @@ void addDiscardCommand(Workspace *workspace, ActionRegistry *actions, CanvasView
                         : Text::tr("There is no deploy from this computer to compare with."))
                 ->setEnabled(false);
         }
-        menu->popup(canvas->underMouse() ? QCursor::pos()
-                                         : canvas->mapToGlobal(QPoint(canvas->width() / 3, 48)));
+        const int x = canvas->underMouse() ? canvas->mapFromGlobal(QCursor::pos()).x()
+                                           : canvas->width() / 3;
+        menu->popup(canvas->mapToGlobal(QPoint(x, 48))); // below the chip that names the edits
     };
     const QAction *action = actions->add(u"edit.discard"_s,
         Text::tr("Discard a pending edit…"),

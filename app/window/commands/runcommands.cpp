@@ -42,7 +42,7 @@ RunCommands::RunCommands(Workspace *workspace, ActionRegistry *actions, QWidget 
     });
     connect(&workspace->run, &RunController::failed, this, [this] {
         if (!m_workspace->live.findings().isEmpty()) {
-            Q_EMIT panelWanted(u"problems"_s);
+            Q_EMIT problemsWanted();
         }
     });
     followState();

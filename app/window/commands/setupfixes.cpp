@@ -262,11 +262,11 @@ void SetupFixes::verifyServer(const QString &url)
             confirm(m_parent,
                 {u"trustGitServer"_s,
                     tr("Trust the SSH key of %1?").arg(QUrl(url).host()),
-                    tr("Compare this fingerprint with those that your Git host "
-                       "publishes:\n\n%1\n\nThe key is added to ~/.ssh/known_hosts, and Flux will "
-                       "trust it too.")
-                        .arg(sshFingerprint(key)),
-                    tr("&Trust the SSH key")},
+                    tr("Compare this fingerprint with those that your Git host publishes. The key "
+                       "is added to ~/.ssh/known_hosts, and Flux will trust it too."),
+                    tr("&Trust the SSH key"),
+                    true,
+                    sshFingerprint(key)},
                 [this, url, key] {
                     const auto trusted = trustHostKey(url, key);
                     trusted ? checkAgain() : fail(trusted.error());

@@ -4,6 +4,7 @@
 
 #include "app/widgets/messagearea.h"
 #include "app/window/actionregistry.h"
+#include "app/window/workbench.h"
 #include "app/workspace.h"
 #include "backends/engine/upkeep/publishedversions.h"
 #include "model/base/text.h"
@@ -27,11 +28,11 @@ Async<QStringList> askForOffers(SitePointer site, std::stop_token stop)
 } // namespace
 
 VersionsCommand::VersionsCommand(
-    Workspace *workspace, ActionRegistry *actions, MessageArea *messages, QObject *parent)
-    : QObject(parent)
+    Workspace *workspace, ActionRegistry *actions, MessageArea *messages, Workbench *workbench)
+    : QObject(workbench)
     , m_workspace(workspace)
     , m_messages(messages)
-    , m_inspect(actions->action(u"go.inspector"_s))
+    , m_workbench(workbench)
     , m_job(&workspace->run)
 {
     QAction *action = actions->add(u"castle.versions"_s, tr("Check for ne&wer versions"));
@@ -71,7 +72,7 @@ void VersionsCommand::end(const Result<QStringList> &lines)
         lines ? lines->join(u' ') : lines.error().toString(),
         {{u"editVersions"_s, tr("Edit the versions"), [this] {
               m_workspace->selection.clear();
-              m_inspect->trigger();
+              m_workbench->editSetting(u"versions.talos"_s);
           }}}});
     Q_EMIT m_workspace->run.offersChanged();
 }

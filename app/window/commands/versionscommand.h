@@ -10,6 +10,7 @@ namespace castello {
 
 class ActionRegistry;
 class MessageArea;
+class Workbench;
 struct Workspace;
 
 /// Renews the catalogue of versions from the castle's Image Factory, and tells what is available.
@@ -19,7 +20,7 @@ class VersionsCommand : public QObject
 public:
     /// All must outlive it.
     VersionsCommand(
-        Workspace *workspace, ActionRegistry *actions, MessageArea *messages, QObject *parent);
+        Workspace *workspace, ActionRegistry *actions, MessageArea *messages, Workbench *workbench);
 
 private:
     void begin();
@@ -27,7 +28,7 @@ private:
 
     Workspace *m_workspace;
     MessageArea *m_messages;
-    QAction *m_inspect;
+    Workbench *m_workbench;
     SideJob m_job;
 };
 

@@ -37,7 +37,7 @@ Async<QList<Diagnostic>> checkImage(SitePointer site, Plan plan, std::stop_token
         findings.append(imageFinding(
             Text::tr("the Image Factory could not be queried for Talos %1: %2")
                 .arg(version, versions.error().message),
-            Remedy(Text::tr("make sure that this computer can reach the Image Factory, set "
+            Remedy(Text::tr("check this computer's internet connection; without one, set "
                             "sources.imageFactory to your own, or upload the image from a file"),
                 site->suggest(Suggestion::AddImage))
                 .toString()));

@@ -28,6 +28,8 @@
 
 namespace castello {
 
+using namespace Qt::StringLiterals;
+
 namespace {
 
 using ReportCheck = std::function<void(const SetupCheck &)>;
@@ -119,6 +121,51 @@ Async<bool> isNetworkReachable(ClusterPointer cluster, Network network, std::sto
     co_return false;
 }
 
+/// `192.168.1.150-192.168.1.153, 192.168.1.240-192.168.1.250`
+QString staticAddressesText(const Cluster &cluster)
+{
+    QList<IpAddress> addresses;
+    for (const Machine &machine : cluster.machines) {
+        if (!machine.interfaces.isEmpty()) {
+            addresses << machine.address();
+        }
+    }
+    if (const auto vip = cluster.castle.cluster.endpoint.vip) {
+        addresses << *vip;
+    }
+    std::ranges::sort(addresses);
+    QStringList ranges;
+    for (qsizetype at = 0; at < addresses.size(); ++at) {
+        const QString text = addresses.at(at).toString();
+        if (at > 0 && addresses.at(at - 1).advanced(1) == addresses.at(at)) {
+            ranges.last() = ranges.last().section(u'-', 0, 0) + u'-' + text;
+        } else {
+            ranges << text;
+        }
+    }
+    if (const auto &metallb = cluster.castle.components.metallb) {
+        ranges << metallb->pool.toString();
+    }
+    return ranges.join(u", ");
+}
+
+/// The scan cannot tell whether these are the user's networks, so they are shown.
+QString networksText(const Castle &castle)
+{
+    QStringList networks;
+    for (const auto &[key, network] : castle.networks.asKeyValueRange()) {
+        QStringList facts {network.cidr.toString()};
+        if (network.gateway) {
+            facts << Text::tr("gateway %1").arg(network.gateway->toString());
+        }
+        if (network.vlan) {
+            facts << u"VLAN %1"_s.arg(*network.vlan);
+        }
+        networks << u"%1 (%2)"_s.arg(key, facts.join(u", "));
+    }
+    return networks.join(u", ");
+}
+
 Async<SetupCheck> scanAddresses(ClusterPointer cluster, std::stop_token stop)
 {
     CASTELLO_CO_TRY(findings, checkFreeAddresses(cluster, stop));
@@ -149,9 +196,15 @@ Async<SetupCheck> scanAddresses(ClusterPointer cluster, std::stop_token stop)
     if (check.rows.isEmpty()) {
         check.rows << SetupRow {{},
             SetupState::Ready,
-            Text::tr("No device responds at the addresses that the next deploy will use. Keep them "
-                     "out of your DHCP range."),
+            Text::tr("No other device responds. Keep these addresses out of your DHCP range: %1.")
+                .arg(staticAddressesText(*cluster)),
             {SetupFix::CheckAgain}};
+        check.rows << SetupRow {{},
+            SetupState::Ready,
+            Text::tr("The machines are connected to these networks: %1.")
+                .arg(networksText(cluster->castle)),
+            {SetupFix::EditItem},
+            networkPath(cluster->castle.networks.keys().value(0))};
     }
     co_return check;
 }

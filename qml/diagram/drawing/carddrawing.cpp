@@ -95,11 +95,12 @@ void ItemDrawer::drawHeading(const CanvasItem &item, QRectF room)
         drawSecondLine(item, {room.left(), room.bottom(), right - room.left(), 18});
     }
     drawName(room, item.title, kNameText, m_colors.palette.text);
-    if (!m_isDetailed && isTrouble(item.state) && item.badges.size() < 2) {
-        room.setLeft(
-            room.left() + textWidth(item.title, {atLeast(kReadable, kNameText.size), true}) + 10);
-        room.setRight(
-            room.right() - (item.badges.isEmpty() ? 0 : pillWidth(item.badges.first().text) + 8));
+    if (!m_isDetailed && !item.symptom.isEmpty()) {
+        const double title = textWidth(item.title, {atLeast(kReadable, kNameText.size), true});
+        room.setLeft(room.left() + title + 10);
+        for (const Badge &badge : m_options.zoom >= kPillZoom ? item.badges : QList<Badge>()) {
+            room.setRight(room.right() - pillWidth(badge.text) - 8);
+        }
         drawIfReadable(room, item.symptom, m_colors.tone(look.tone));
     }
 }

@@ -10,6 +10,7 @@
 #include "tests/support/await.h"
 #include "tests/support/cutlabels.h"
 #include "tests/support/gitserver.h"
+#include "tests/support/says.h"
 
 #include <QByteArrayList>
 #include <QClipboard>
@@ -196,6 +197,7 @@ private Q_SLOTS:
         fix(u"age.backUp"_s);
         m_user->choosePath(m_git.path(u"backup.agekey"_s));
         expect(u"age"_s, u"Ready"_s);
+        QTRY_COMPARE(m_user->window().focusWidget()->objectName(), u"setup.workloads.trust"_s);
     }
 
     void connectsToTheServer()
@@ -212,6 +214,9 @@ private Q_SLOTS:
         m_routes->hasRouter = true;
         fix(u"addresses.again"_s);
         expect(u"addresses"_s, u"Ready"_s);
+        CASTELLO_SAYS(m_user->see(u"setup.addresses.again"_s)->accessibleDescription(),
+            u"192.168.1.150-192.168.1.153, 192.168.1.161-192.168.1.165, 192.168.1.240-");
+        CASTELLO_SAYS(m_user->see(u"setup.addresses.edit"_s)->accessibleDescription(), u"VLAN 20");
     }
 
     void setsUpGit()
@@ -252,8 +257,8 @@ private Q_SLOTS:
         m_user->fill(u"secretValue"_s, kBucketSecret);
         m_user->press(u"formAccept"_s);
         expect(u"secrets"_s, u"Ready"_s);
-        fix(u"file.save"_s);
         m_user->waitForText(u"setupProgress"_s, u"7 of 7 ready"_s);
+        QVERIFY(!workspace().session.isModified());
     }
 
     void deploys()

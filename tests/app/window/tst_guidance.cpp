@@ -26,6 +26,7 @@
 #include <QScrollArea>
 #include <QScrollBar>
 #include <QSignalSpy>
+#include <QTabBar>
 #include <QTest>
 #include <QTreeView>
 
@@ -342,6 +343,60 @@ private Q_SLOTS:
         QCOMPARE(firstHit(u"changed"_s), u"Code"_s);
         QCOMPARE(firstHit(u"add worker"_s), u"Add a machine to worker"_s);
         QVERIFY(firstHit(u"de"_s).startsWith(u"De"));
+    }
+
+    void theSearchLeadsToTheTalosConfigOfAMachine()
+    {
+        QCOMPARE(firstHit(u"talos config worker-2"_s), u"Talos config of worker-2"_s);
+    }
+
+    void editingTheVersionsLeavesTheYamlTab()
+    {
+        find<QTabBar>("inspectorPagesTabs")->setCurrentIndex(1);
+        workbench()->editSetting(u"versions.talos"_s);
+        QCOMPARE(QApplication::focusWidget()->objectName(), u"field.talos"_s);
+    }
+
+    void shiftTabLeadsFromTheFirstFieldToTheTabs()
+    {
+        find("inspector")->findChild<QWidget *>(u"deployOutlook"_s)->show();
+        find("field.name")->setFocus();
+        QTest::keyClick(QApplication::focusWidget(), Qt::Key_Backtab);
+        QCOMPARE(QApplication::focusWidget()->objectName(), u"inspectorPagesTabs"_s);
+    }
+
+    void theChecklistOpensOnItsNextStep()
+    {
+        workspace().access.setPlace(Place::Providers);
+        set(u"apps.blog.replicas"_s, u"3"_s);
+        workbench()->setMode(Workbench::Mode::Setup);
+        QTRY_COMPARE(QApplication::focusWidget()->objectName(), u"setup.file.save"_s);
+    }
+
+    void theChecklistSavesItsOwnEditsAndNoOthers()
+    {
+        DocumentSession &session = workspace().session;
+        set(u"metadata.id"_s, u"5f0c7d0e-8f5b-4c53-9d55-0d6f3f1c2a77"_s);
+        m_stage->window->actionRegistry()->action(u"file.save"_s)->trigger();
+        QTRY_VERIFY(!session.isModified());
+        workbench()->setMode(Workbench::Mode::Setup);
+        set(u"apps.blog.replicas"_s, u"3"_s);
+        QTRY_VERIFY(!session.isModified());
+        const QByteArray saved = test::contentOf(session.path());
+        QCOMPARE(saved, session.text());
+        session.undoStack()->undo();
+        QCoreApplication::processEvents(); // a save would be queued
+        QCOMPARE(test::contentOf(session.path()), saved);
+    }
+
+    void onlyAProblemOfTheProviderOffersToConnect()
+    {
+        workspace().access.setPlace(Place::Lab);
+        workspace().live.setPlanFailure(PlanFailure {{},
+            {{Severity::Error, u"preflight-image"_s, u"versions.talos"_s, {}, u"no"_s, {}, {}}}});
+        workbench()->goTo(u"problems"_s);
+        QVERIFY(find("problemImages")->isVisible());
+        QVERIFY(!find("problemConnect")->isVisible());
     }
 
     void tabLeavesTheValuesEditorForTheFirstButton()

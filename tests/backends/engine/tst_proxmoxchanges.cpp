@@ -209,7 +209,7 @@ private Q_SLOTS:
     {
         CastleStage stage(twoMachines());
         stage.reaches = [](const QUrl &) { return false; };
-        CASTELLO_SAYS(refusalOf(stage, Plan::Purpose::Deploy), u"try again later: make sure");
+        CASTELLO_SAYS(refusalOf(stage, Plan::Purpose::Deploy), u"try again later: check this");
     }
 
     void eventsLeaveOutTasksOfAnEarlierVm()

@@ -35,7 +35,7 @@ private Q_SLOTS:
                          sampleAt(200s, 3, 2),
                          sampleAt(240s, 3, 2)},
                      12s),
-            (QStringList {
+            (QStringList {u"Result: unavailable for some time: blog."_s,
                 u"etcd members: quorum held; 2 of 3 were up at the worst point; degraded for 1 min 30 s."_s,
                 u"blog: the application was unavailable for 30 s; 0 of 2 were up at the worst point; degraded for 1 min 30 s."_s,
                 u"Reason for the downtime of blog: all pods of a Deployment were on the failed machines. Kubernetes replaces such pods after five minutes."_s,

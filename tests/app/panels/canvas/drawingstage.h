@@ -54,9 +54,10 @@ inline void DrawingStage::openWindow()
 {
     m_workspace = std::make_unique<Workspace>();
     m_actions = std::make_unique<ActionRegistry>();
-    for (const QString &id : QStringLiteral(
-             "castle.setup castle.connect file.generate cluster.backup drill.end cluster.restore")
-             .split(u' ')) {
+    for (const QString &id :
+        QStringLiteral("castle.setup castle.connect castle.images file.generate cluster.backup "
+                       "drill.end cluster.restore")
+            .split(u' ')) {
         m_actions->add(id, id); // commands of the main window that panels have buttons for
     }
     m_bench = std::make_unique<Workbench>(m_workspace.get(), m_actions.get());
