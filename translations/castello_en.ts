@@ -3787,6 +3787,10 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
         <source>The secret is stored as “%1” in %2, never in the castle file. If it is already stored, leave the field empty.</source>
         <translation type="unfinished"></translation>
     </message>
+    <message>
+        <source>Without a keychain, Castello offers an encrypted file.</source>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
     <name>castello::LogsPanel</name>
@@ -5163,11 +5167,11 @@ Click to add it, or drag it onto the canvas.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Use a passphrase file…</source>
+        <source>Use this ser&amp;ver</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Use this ser&amp;ver</source>
+        <source>Use an encrypted file…</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -6312,11 +6316,11 @@ Runs after: %2</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Health, backups and drills</source>
+        <source>Open the set-&amp;up checklist</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Open the set-&amp;up checklist</source>
+        <source>Health, &amp;backups and drills</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -6825,10 +6829,6 @@ Runs after: %2</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Use a passphrase file for secrets</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>New or existing secrets file</source>
         <translation type="unfinished"></translation>
     </message>
@@ -6854,6 +6854,10 @@ Runs after: %2</source>
     </message>
     <message>
         <source>Compare this fingerprint with those that your Git host publishes. The key is added to ~/.ssh/known_hosts, and Flux will trust it too.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Store secrets in an encrypted file</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -6905,10 +6909,6 @@ Runs after: %2</source>
     </message>
     <message>
         <source>Show problems</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Use a passphrase file…</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -7041,6 +7041,26 @@ Runs after: %2</source>
     </message>
     <message>
         <source>Last check: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The key store holds your tokens and keys.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Use an encrypted file…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Talos images…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>You can deploy now, but read the warnings below first.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Everything is ready. Deploy shows a review before it creates anything.</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -19892,6 +19912,22 @@ Runs after: %2</source>
     </message>
     <message>
         <source>Failure drill: cut the power of %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>this computer cannot reach factory.talos.dev</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>This computer cannot query the Image Factory, which builds the Talos image. Check the internet connection, or upload the image from a file.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Your switch must carry VLAN %1 between the hosts; otherwise, change or remove the network %2.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Your secrets are stored in %1.</source>
         <translation type="unfinished"></translation>
     </message>
 </context>

@@ -3791,6 +3791,10 @@ Non invia a nessuno informazioni su di te. Licenza: Apache 2.0.</translation>
         <source>The secret is stored as “%1” in %2, never in the castle file. If it is already stored, leave the field empty.</source>
         <translation>Il segreto viene salvato come “%1” in %2, mai nel file del castello. Se è già salvato, lascia vuoto il campo.</translation>
     </message>
+    <message>
+        <source>Without a keychain, Castello offers an encrypted file.</source>
+        <translation>Senza portachiavi, Castello propone un file cifrato.</translation>
+    </message>
 </context>
 <context>
     <name>castello::LogsPanel</name>
@@ -5169,12 +5173,12 @@ Fai clic per aggiungerlo, o trascinalo sul canvas.</translation>
         <translation>Avanzamento della connessione a Proxmox VE</translation>
     </message>
     <message>
-        <source>Use a passphrase file…</source>
-        <translation>Usa un file con passphrase…</translation>
-    </message>
-    <message>
         <source>Use this ser&amp;ver</source>
         <translation>Usa questo ser&amp;ver</translation>
+    </message>
+    <message>
+        <source>Use an encrypted file…</source>
+        <translation>Usa un file cifrato…</translation>
     </message>
 </context>
 <context>
@@ -6319,12 +6323,12 @@ Viene eseguito dopo: %2</translation>
         <translation>Ri&amp;prendi l&apos;esecuzione…</translation>
     </message>
     <message>
-        <source>Health, backups and drills</source>
-        <translation>Stato, backup ed esercitazioni</translation>
-    </message>
-    <message>
         <source>Open the set-&amp;up checklist</source>
         <translation>Apri la lista di confi&amp;gurazione</translation>
+    </message>
+    <message>
+        <source>Health, &amp;backups and drills</source>
+        <translation>Stato, &amp;backup ed esercitazioni</translation>
     </message>
 </context>
 <context>
@@ -6832,10 +6836,6 @@ Viene eseguito dopo: %2</translation>
         <translation>Considerare attendibile la chiave SSH di %1?</translation>
     </message>
     <message>
-        <source>Use a passphrase file for secrets</source>
-        <translation>Usa un file con passphrase per i segreti</translation>
-    </message>
-    <message>
         <source>New or existing secrets file</source>
         <translation>File dei segreti, nuovo o esistente</translation>
     </message>
@@ -6862,6 +6862,10 @@ Viene eseguito dopo: %2</translation>
     <message>
         <source>Compare this fingerprint with those that your Git host publishes. The key is added to ~/.ssh/known_hosts, and Flux will trust it too.</source>
         <translation>Confronta questa impronta con quelle pubblicate dal tuo host Git. La chiave viene aggiunta a ~/.ssh/known_hosts e anche Flux la considererà attendibile.</translation>
+    </message>
+    <message>
+        <source>Store secrets in an encrypted file</source>
+        <translation>Salva i segreti in un file cifrato</translation>
     </message>
 </context>
 <context>
@@ -6913,10 +6917,6 @@ Viene eseguito dopo: %2</translation>
     <message>
         <source>Show problems</source>
         <translation>Mostra i problemi</translation>
-    </message>
-    <message>
-        <source>Use a passphrase file…</source>
-        <translation>Usa un file con passphrase…</translation>
     </message>
     <message>
         <source>Change…</source>
@@ -7049,6 +7049,26 @@ Viene eseguito dopo: %2</translation>
     <message>
         <source>Last check: %1</source>
         <translation>All&apos;ultimo controllo, %1</translation>
+    </message>
+    <message>
+        <source>The key store holds your tokens and keys.</source>
+        <translation>L&apos;archivio delle chiavi contiene i tuoi token e le tue chiavi.</translation>
+    </message>
+    <message>
+        <source>Use an encrypted file…</source>
+        <translation>Usa un file cifrato…</translation>
+    </message>
+    <message>
+        <source>Talos images…</source>
+        <translation>Immagini Talos…</translation>
+    </message>
+    <message>
+        <source>You can deploy now, but read the warnings below first.</source>
+        <translation>Puoi eseguire il deploy, ma leggi prima gli avvisi qui sotto.</translation>
+    </message>
+    <message>
+        <source>Everything is ready. Deploy shows a review before it creates anything.</source>
+        <translation>È tutto pronto. Il deploy mostra un riepilogo prima di creare qualsiasi cosa.</translation>
     </message>
 </context>
 <context>
@@ -19903,6 +19923,22 @@ Viene eseguito dopo: %2</translation>
     <message>
         <source>Failure drill: cut the power of %1</source>
         <translation>Esercitazione: togli la corrente a %1</translation>
+    </message>
+    <message>
+        <source>this computer cannot reach factory.talos.dev</source>
+        <translation>questo computer non raggiunge factory.talos.dev</translation>
+    </message>
+    <message>
+        <source>This computer cannot query the Image Factory, which builds the Talos image. Check the internet connection, or upload the image from a file.</source>
+        <translation>Questo computer non riesce a interrogare la Image Factory, che crea l&apos;immagine di Talos. Controlla la connessione a Internet, oppure carica l&apos;immagine da un file.</translation>
+    </message>
+    <message>
+        <source>Your switch must carry VLAN %1 between the hosts; otherwise, change or remove the network %2.</source>
+        <translation>Il tuo switch deve trasportare la VLAN %1 tra gli host; altrimenti modifica o rimuovi la rete %2.</translation>
+    </message>
+    <message>
+        <source>Your secrets are stored in %1.</source>
+        <translation>Posizione dei tuoi segreti: %1.</translation>
     </message>
 </context>
 <context>

@@ -108,7 +108,8 @@ void SetupStatus::check(bool isRequested)
         site->logins = isRequested ? site->logins : site->logins.quietly();
         const auto report = m_job.relay<SetupCheck>([this](const SetupCheck &result) {
             for (SetupCheck &other : m_checks) { // without the key store, no other check runs
-                if (result.topic == SetupTopic::KeyStore && other.topic > result.topic) {
+                if (result.topic == SetupTopic::KeyStore && !result.isReady()
+                    && other.topic > result.topic) {
                     other.rows.clear();
                 }
             }

@@ -68,7 +68,7 @@ void RunNotice::tell(const RunReport &report)
         actions.prepend({u"saveKubeconfig"_s, tr("Save the &kubeconfig…"), [this] {
                              Q_EMIT commandWanted(u"castle.kubeconfig"_s);
                          }});
-        actions.prepend({u"showOperate"_s, tr("Health, backups and drills"), [this] {
+        actions.prepend({u"showOperate"_s, tr("Health, &backups and drills"), [this] {
                              Q_EMIT panelWanted(u"health"_s);
                          }});
     }

@@ -146,7 +146,7 @@ void Workbench::addPages()
         return files;
     }));
     m_pages->addWidget(addPanel(u"setup"_s, tr("Set-up checklist"), [this] {
-        auto *page = new SetupPage(m_setup);
+        auto *page = new SetupPage(m_setup, m_actions->action(u"run.deploy"_s));
         connect(page, &SetupPage::backWanted, this, [this] { setMode(Mode::Design); });
         connect(page, &SetupPage::fixWanted, this, &Workbench::fixWanted);
         return page;

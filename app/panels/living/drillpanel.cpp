@@ -29,7 +29,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// A drill lasts minutes, so its events need no weekday.
+/// The events without their weekday, and with the first sentence of their message.
 class BriefEvents : public QIdentityProxyModel
 {
 public:
@@ -42,9 +42,13 @@ public:
 
     [[nodiscard]] QVariant data(const QModelIndex &index, int role) const override
     {
-        return role == Qt::DisplayRole && index.column() == EventsModel::TimeColumn
-            ? m_events->at(index.row()).time.toLocalTime().toString(u"HH:mm:ss")
-            : QIdentityProxyModel::data(index, role);
+        const QVariant whole = QIdentityProxyModel::data(index, role);
+        if (role == Qt::DisplayRole && index.column() == EventsModel::TimeColumn) {
+            return m_events->at(index.row()).time.toLocalTime().toString(u"HH:mm:ss");
+        }
+        return role == Qt::DisplayRole && index.column() == EventsModel::MessageColumn
+            ? whole.toString().section(u". "_s, 0, 0)
+            : whole;
     }
 
 private:
@@ -138,6 +142,7 @@ DrillPanel::DrillPanel(Workspace *workspace, QAction *end, QWidget *parent)
     connect(m_start, &QPushButton::clicked, this, &DrillPanel::start);
     connect(end, &QAction::triggered, this, &DrillPanel::endEarly);
     connect(monitor().health(), &HealthModel::modelReset, this, &DrillPanel::listTargets);
+    connect(&monitor(), &CastleMonitor::subjectChanged, this, &DrillPanel::followSubject);
     connect(&monitor(), &CastleMonitor::changed, this, &DrillPanel::showState);
     connect(&workspace->access, &SiteAccess::castleChanged, this, &DrillPanel::forget);
     connect(&workspace->run, &RunController::runStarted, this, &DrillPanel::forget);
@@ -180,6 +185,15 @@ void DrillPanel::listTargets()
     m_target->clear();
     m_target->addItems(names);
     m_target->setHidden(kind >= Drill::Kind::Dhcp);
+    followSubject();
+}
+
+void DrillPanel::followSubject()
+{
+    const QString name = monitor().subject().value_or(HealthItem()).name.section(u'/', -1);
+    if (const int index = m_target->findText(name); index >= 0) {
+        m_target->setCurrentIndex(index);
+    }
 }
 
 void DrillPanel::start()

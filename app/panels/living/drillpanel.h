@@ -40,6 +40,7 @@ Q_SIGNALS:
 private:
     QWidget *newProgressPage();
     void listTargets();
+    void followSubject();
     void start();
     void endEarly();
     void take(const Vitals &sample);

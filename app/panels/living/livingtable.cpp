@@ -9,9 +9,12 @@
 #include <QHeaderView>
 #include <QKeyEvent>
 #include <QPainter>
+#include <QRegularExpression>
 #include <QToolTip>
 
 namespace castello {
+
+using namespace Qt::StringLiterals;
 
 class LivingTable::Rows : public QSortFilterProxyModel
 {
@@ -193,13 +196,14 @@ void RowDetails::tell(const QString &title, const QStringList &lines)
     strong.setFontWeight(QFont::DemiBold);
     QTextBlockFormat apart;
     apart.setTopMargin(Theme::instance()->smallGap());
+    static const QRegularExpression beforeUnit(uR"((?<=\d) (?=(s|min|h)\b))"_s);
     QTextCursor cursor(document());
     cursor.insertText(title, strong);
     for (const QString &line : lines) {
         const qsizetype head = line.indexOf(u": ") + 1;
         cursor.insertBlock(apart);
         cursor.insertText(line.first(head), strong);
-        cursor.insertText(line.sliced(head), {});
+        cursor.insertText(line.sliced(head).replace(beforeUnit, u"\u00a0"_s), {});
     }
     moveCursor(QTextCursor::Start);
 }

@@ -198,6 +198,9 @@ void ProblemsPanel::refresh()
 {
     m_model->setDiagnostics(m_workspace->problems());
     showCounts();
+    if (m_view->hasFocus() && !m_view->selectionModel()->hasSelection()) {
+        m_view->setCurrentIndex(m_filter->index(0, 0));
+    }
     showDetail();
 }
 

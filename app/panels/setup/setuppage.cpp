@@ -3,6 +3,7 @@
 #include "app/panels/setup/setuppage.h"
 
 #include "app/run/setupstatus.h"
+#include "app/widgets/focus.h"
 #include "app/widgets/itemmarks.h"
 #include "app/widgets/parts.h"
 
@@ -41,7 +42,10 @@ TopicLook topicLook(SetupTopic topic)
             SetupPage::tr("Castle file"),
             SetupPage::tr("The castle file describes the cluster, and holds no secrets.")};
     case SetupTopic::KeyStore:
-        return {u"store"_s, u"lock"_s, SetupPage::tr("Key store"), {}};
+        return {u"store"_s,
+            u"lock"_s,
+            SetupPage::tr("Key store"),
+            SetupPage::tr("The key store holds your tokens and keys.")};
     case SetupTopic::Provider:
         return {u"provider"_s,
             u"host"_s,
@@ -91,9 +95,11 @@ std::pair<QString, QString> fixLook(SetupFix fix, bool isReady)
     case SetupFix::ShowProblems:
         return {u"problems"_s, SetupPage::tr("Show problems")};
     case SetupFix::UsePassphraseFile:
-        return {u"file"_s, SetupPage::tr("Use a passphrase file…")};
+        return {u"file"_s, SetupPage::tr("Use an encrypted file…")};
     case SetupFix::Connect:
         return {u"connect"_s, isReady ? SetupPage::tr("Change…") : SetupPage::tr("Connect…")};
+    case SetupFix::UploadImage:
+        return {u"images"_s, SetupPage::tr("Talos images…")};
     case SetupFix::WriteSiteFiles:
         return {u"siteFiles"_s, SetupPage::tr("Write the Hugo files…")};
     case SetupFix::EditItem:
@@ -139,12 +145,14 @@ QLabel *newStatePill(SetupState state)
 
 } // namespace
 
-SetupPage::SetupPage(SetupStatus *status)
+SetupPage::SetupPage(SetupStatus *status, QAction *deploy)
     : m_status(status)
     , m_title(newLabel({}, u"display"_s))
+    , m_purpose(newParagraph({}, u"muted"_s))
     , m_count(newLabel({}, u"title"_s))
     , m_progress(new QProgressBar)
     , m_again(newButton(u"setupCheck"_s, tr("Check all steps again")))
+    , m_deploy(newButton(u"setupDeploy"_s, deploy, u"primary"_s))
     , m_cards(newColumn({}))
 {
     m_count->setObjectName(u"setupProgress"_s);
@@ -153,12 +161,10 @@ SetupPage::SetupPage(SetupStatus *status)
     m_progress->setFixedWidth(180);
     setTone(m_progress, Tone::Ok);
     QPushButton *back = newButton(u"setupBack"_s, tr("‹ Back to the canvas"), u"link"_s);
-    QLabel *purpose = newParagraph(tr("Finish these steps, then press Deploy. Nothing here creates "
-                                      "a VM, and the simulated lab needs none of it."),
-        u"muted"_s);
-    QBoxLayout *head = newRow({{newColumn({m_title, purpose}, 2), 1},
+    QBoxLayout *head = newRow({{newColumn({m_title, m_purpose}, 2), 1},
                                   newColumn({nullptr, m_count, m_progress, nullptr}, 4),
-                                  m_again},
+                                  m_again,
+                                  m_deploy},
         20,
         {0, 0, 0, 6});
     QFrame *column = newFrame({}, newColumn({newRow({back, nullptr}), head, m_cards, nullptr}, 4));
@@ -229,6 +235,14 @@ void SetupPage::refresh()
     m_count->setText(m_status->isChecking() ? tr("Checking…") : m_status->progress());
     m_progress->setMaximum(m_status->stepCount());
     m_progress->setValue(m_status->readyCount());
+    const bool isReady = m_status->readyCount() == m_status->stepCount();
+    m_purpose->setText(!isReady
+            ? tr("Finish these steps, then press Deploy. Nothing here creates a VM, and the "
+                 "simulated lab needs none of it.")
+            : std::ranges::contains(checks, SetupState::Warning, &SetupCheck::state)
+            ? tr("You can deploy now, but read the warnings below first.")
+            : tr("Everything is ready. Deploy shows a review before it creates anything."));
+    setShown(m_deploy, isReady, m_again);
     if (!isVisible() || std::exchange(m_shown, checks) == checks) {
         return;
     }
@@ -247,7 +261,11 @@ void SetupPage::refresh()
         return it.topic >= m_currentTopic && it.isStep() && !it.isReady();
     });
     next = next != checks.cend() ? next : std::ranges::find_if_not(checks, &SetupCheck::isReady);
-    QWidget *nextButton = nullptr;
+    // A warning is the next step only when no other is left.
+    next = next != checks.cend()
+        ? next
+        : std::ranges::find(checks, SetupState::Warning, &SetupCheck::state);
+    QWidget *nextButton = next == checks.cend() ? m_deploy : nullptr;
     for (auto check = checks.cbegin(); check != checks.cend(); ++check) {
         QWidget *card = newCard(*check, check == next);
         m_cards->addWidget(card);
@@ -284,8 +302,10 @@ QWidget *SetupPage::newCard(const SetupCheck &check, bool isNext)
     QList<QLabel *> labels;
     int labelWidth = 0;
     for (const SetupRow &row : check.rows) {
-        QLayout *fixes = newFixes(
-            check.topic, row, row.state > SetupState::Warning && std::exchange(isNext, false));
+        QLayout *fixes = newFixes(check.topic,
+            row,
+            row.state >= (check.isReady() ? SetupState::Warning : SetupState::Unchecked)
+                && std::exchange(isNext, false));
         if (isSingle) {
             head->addLayout(fixes);
             continue;

@@ -22,8 +22,8 @@ class SetupPage : public QWidget
 {
     Q_OBJECT
 public:
-    /// `status` must outlive it.
-    explicit SetupPage(SetupStatus *status);
+    /// Both must outlive it.
+    SetupPage(SetupStatus *status, QAction *deploy);
 
 Q_SIGNALS:
     void fixWanted(castello::SetupFix fix, const QString &argument);
@@ -43,9 +43,11 @@ private:
 
     SetupStatus *m_status;
     QLabel *m_title;
+    QLabel *m_purpose;
     QLabel *m_count;
     QProgressBar *m_progress;
     QPushButton *m_again;
+    QPushButton *m_deploy; ///< shown when every step is ready
     QBoxLayout *m_cards;
     QList<SetupCheck> m_shown;
     SetupTopic m_currentTopic = SetupTopic::CastleFile; ///< whose button was pressed last

@@ -104,6 +104,14 @@ void CommandModel::search(const QString &typed)
             hits.append({action, *score, age < 0 ? m_actions->recent().size() : age});
         }
     }
+    if (hits.isEmpty() && typed.trimmed().contains(u' ')) { // “blog replicas” finds the blog
+        const QString name = typed.trimmed().section(u' ', 0, 0) + u" ("_s;
+        for (QAction *action : std::as_const(m_findables)) {
+            if (plainText(action).startsWith(name, Qt::CaseInsensitive)) {
+                hits.append({action, 0, 0});
+            }
+        }
+    }
     std::ranges::stable_sort(hits, [](const Hit &a, const Hit &b) {
         return std::tuple(-a.score, !a.action->isEnabled(), a.age)
             < std::tuple(-b.score, !b.action->isEnabled(), b.age);

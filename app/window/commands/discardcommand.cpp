@@ -42,6 +42,7 @@ void addDiscardCommand(Workspace *workspace, ActionRegistry *actions, CanvasView
         const int x = canvas->underMouse() ? canvas->mapFromGlobal(QCursor::pos()).x()
                                            : canvas->width() / 3;
         menu->popup(canvas->mapToGlobal(QPoint(x, 48))); // below the chip that names the edits
+        menu->setActiveAction(canvas->underMouse() ? nullptr : menu->actions().first());
     };
     const QAction *action = actions->add(u"edit.discard"_s,
         Text::tr("Discard a pending edit…"),

@@ -94,6 +94,9 @@ void SetupFixes::apply(SetupFix fix, const QString &argument)
     case SetupFix::Connect:
         Q_EMIT connectWanted(argument);
         break;
+    case SetupFix::UploadImage:
+        m_actions->action(u"castle.images"_s)->trigger();
+        break;
     case SetupFix::WriteSiteFiles:
         m_workspace->selection.select(appPath(argument));
         m_actions->action(u"file.siteFiles"_s)->trigger();
@@ -171,7 +174,7 @@ void SetupFixes::askForPassphraseFile()
 {
     auto *dialog = new FormDialog(m_parent,
         u"keyFileDialog"_s,
-        tr("Use a passphrase file for secrets"),
+        tr("Store secrets in an encrypted file"),
         tr("Castello then stores your secrets in one encrypted file instead of the system "
            "keychain. You choose its passphrase when the first secret is saved."),
         tr("Use this file"));

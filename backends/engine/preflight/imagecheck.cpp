@@ -34,9 +34,14 @@ Async<QList<Diagnostic>> checkImage(SitePointer site, Plan plan, std::stop_token
         co_return std::unexpected(versions.error());
     }
     if (!versions) {
+        // The error's own advice, to check the server, is of no use for a public service.
+        const bool isOffline = versions.error().code == ErrorCode::Unreachable
+            && site->castle.sources.imageFactory.isEmpty();
         findings.append(imageFinding(
             Text::tr("the Image Factory could not be queried for Talos %1: %2")
-                .arg(version, versions.error().message),
+                .arg(version,
+                    isOffline ? Text::tr("this computer cannot reach factory.talos.dev")
+                              : versions.error().message),
             Remedy(Text::tr("check this computer's internet connection; without one, set "
                             "sources.imageFactory to your own, or upload the image from a file"),
                 site->suggest(Suggestion::AddImage))

@@ -96,6 +96,16 @@ Async<SetupCheck> checkProviders(ClusterPointer cluster, std::stop_token stop)
                 key};
         }
     }
+    if (cluster->vms.isEmpty() && !cluster->castle.replica) {
+        const auto versions = co_await cluster->site->factory->versions(stop);
+        if (!versions && versions.error().code != ErrorCode::Cancelled) {
+            check.rows << SetupRow {u"Image Factory"_s,
+                SetupState::Warning,
+                Text::tr("This computer cannot query the Image Factory, which builds the Talos "
+                         "image. Check the internet connection, or upload the image from a file."),
+                {SetupFix::UploadImage, SetupFix::CheckAgain}};
+        }
+    }
     co_return check;
 }
 
@@ -153,6 +163,7 @@ QString staticAddressesText(const Cluster &cluster)
 QString networksText(const Castle &castle)
 {
     QStringList networks;
+    QStringList hints;
     for (const auto &[key, network] : castle.networks.asKeyValueRange()) {
         QStringList facts {network.cidr.toString()};
         if (network.gateway) {
@@ -160,10 +171,16 @@ QString networksText(const Castle &castle)
         }
         if (network.vlan) {
             facts << u"VLAN %1"_s.arg(*network.vlan);
+            hints << Text::tr("Your switch must carry VLAN %1 between the hosts; otherwise, change "
+                              "or remove the network %2.")
+                         .arg(*network.vlan)
+                         .arg(key);
         }
         networks << u"%1 (%2)"_s.arg(key, facts.join(u", "));
     }
-    return networks.join(u", ");
+    hints.prepend(
+        Text::tr("The machines are connected to these networks: %1.").arg(networks.join(u", ")));
+    return hints.join(u' ');
 }
 
 Async<SetupCheck> scanAddresses(ClusterPointer cluster, std::stop_token stop)
@@ -201,8 +218,7 @@ Async<SetupCheck> scanAddresses(ClusterPointer cluster, std::stop_token stop)
             {SetupFix::CheckAgain}};
         check.rows << SetupRow {{},
             SetupState::Ready,
-            Text::tr("The machines are connected to these networks: %1.")
-                .arg(networksText(cluster->castle)),
+            networksText(cluster->castle),
             {SetupFix::EditItem},
             networkPath(cluster->castle.networks.keys().value(0))};
     }
@@ -307,7 +323,7 @@ SetupState SetupCheck::state() const
 
 QList<SetupTopic> setupTopicsOf(const Castle &castle)
 {
-    QList<SetupTopic> topics {SetupTopic::Provider};
+    QList<SetupTopic> topics {SetupTopic::KeyStore, SetupTopic::Provider};
     if (!hasAssignedAddresses(castle)) {
         topics << SetupTopic::Addresses;
     }
@@ -342,6 +358,10 @@ Async<void> checkSetup(SiteRequest request, ReportCheck report, std::stop_token 
                 {SetupFix::UsePassphraseFile, SetupFix::CheckAgain}}}});
         co_return {};
     }
+    report({SetupTopic::KeyStore,
+        {{{},
+            SetupState::Ready,
+            Text::tr("Your secrets are stored in %1.").arg(request.keys->description())}}});
     // The checks that need no network come first.
     const QList<SetupTopic> topics = setupTopicsOf(request.castle);
     CASTELLO_CO_CHECK(reportWhenDone(SetupTopic::AgeKey, checkAgeKey(*site), report));

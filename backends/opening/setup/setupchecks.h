@@ -31,6 +31,7 @@ enum class SetupFix {
     ShowProblems,
     UsePassphraseFile,
     Connect, ///< the provider's key
+    UploadImage,
     EditItem, ///< a path in the castle
     CreateAgeKey,
     ImportAgeKey,
@@ -64,11 +65,8 @@ struct SetupCheck
 
     /// That of its worst row.
     [[nodiscard]] SetupState state() const;
-    /// Whether it counts in the progress. KeyStore appears only while it fails.
-    [[nodiscard]] bool isStep() const
-    {
-        return topic != SetupTopic::Publishing && topic != SetupTopic::KeyStore;
-    }
+    /// Whether it counts in the progress.
+    [[nodiscard]] bool isStep() const { return topic != SetupTopic::Publishing; }
     /// Publishing is a list of reminders, which no deploy waits for.
     [[nodiscard]] bool isReady() const
     {
@@ -77,8 +75,7 @@ struct SetupCheck
     friend bool operator==(const SetupCheck &, const SetupCheck &) = default;
 };
 
-/// The topics that apply to the castle, without CastleFile and KeyStore, which appear only when
-/// they fail.
+/// The topics that apply to the castle, without CastleFile, which the window checks.
 [[nodiscard]] QList<SetupTopic> setupTopicsOf(const Castle &castle);
 
 /// Reports each topic when its check ends. It changes nothing on a server or beside the castle.

@@ -124,7 +124,8 @@ private:
         QPainterPath head;
         head.addPolygon(QPolygonF(QList {tip, tip + back + side, tip + back - side, tip}));
         m_surface.shape(head, color);
-        if (!line.labelArea.isNull()) {
+        constexpr double kLabelZoom = 0.5; // from farther away, only some labels would be legible
+        if (!line.labelArea.isNull() && m_options.zoom >= kLabelZoom) {
             const double lift = m_options.zoom < 0.9 ? 2 : 0; // the text grows towards its line
             m_items.drawName(line.labelArea.translated(0, -lift),
                 line.label,

@@ -216,7 +216,8 @@ private Q_SLOTS:
         expect(u"addresses"_s, u"Ready"_s);
         CASTELLO_SAYS(m_user->see(u"setup.addresses.again"_s)->accessibleDescription(),
             u"192.168.1.150-192.168.1.153, 192.168.1.161-192.168.1.165, 192.168.1.240-");
-        CASTELLO_SAYS(m_user->see(u"setup.addresses.edit"_s)->accessibleDescription(), u"VLAN 20");
+        CASTELLO_SAYS(
+            m_user->see(u"setup.addresses.edit"_s)->accessibleDescription(), u"must carry VLAN 20");
     }
 
     void setsUpGit()
@@ -257,8 +258,9 @@ private Q_SLOTS:
         m_user->fill(u"secretValue"_s, kBucketSecret);
         m_user->press(u"formAccept"_s);
         expect(u"secrets"_s, u"Ready"_s);
-        m_user->waitForText(u"setupProgress"_s, u"7 of 7 ready"_s);
+        m_user->waitForText(u"setupProgress"_s, u"8 of 8 ready"_s);
         QVERIFY(!workspace().session.isModified());
+        QVERIFY(m_user->see(u"setupDeploy"_s));
     }
 
     void deploys()
@@ -275,7 +277,7 @@ private Q_SLOTS:
     {
         m_user->fill(u"field.talos"_s, u"v1.14.0"_s);
         m_user->key(Qt::Key_S, Qt::ControlModifier);
-        m_user->waitForText(u"setupSummary"_s, u"Last check: 7 of 7 ready"_s);
+        m_user->waitForText(u"setupSummary"_s, u"Last check: 8 of 8 ready"_s);
         m_user->press(u"deployButton"_s);
         m_user->waitForText(u"impact.reboots"_s, u"8 node"_s);
         confirmAndWait(RunReport::Kind::Deployed);

@@ -160,7 +160,6 @@ private Q_SLOTS:
         set(u"versions.talos"_s, u"v1.14.0"_s);
         m_stage->window->actionRegistry()->action(u"edit.discard"_s)->trigger();
         QCOMPARE(find("discardMenu")->actions().size(), 2);
-        QTest::keyClick(find("discardMenu"), Qt::Key_Down);
         QTest::keyClick(find("discardMenu"), Qt::Key_Return);
         QCOMPARE(session().text(), withOneEdit);
     }

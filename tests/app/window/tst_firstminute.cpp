@@ -14,6 +14,7 @@
 #include "tests/support/windowstage.h"
 
 #include <QApplication>
+#include <QComboBox>
 #include <QLabel>
 #include <QMenu>
 #include <QQuickItem>
@@ -218,6 +219,9 @@ private Q_SLOTS:
     {
         clickLive(u"now.drill.full-disk"_s);
         awaitReport(u"Health check: reported the simulated failure after"_s);
+        workspace().selection.select(u"groups.worker.machines.worker-2"_s);
+        QCOMPARE(m_stage->window->findChild<QComboBox *>(u"drillTarget"_s)->currentText(),
+            u"worker-2"_s);
     }
 
     void showsAPowerCutAndLeadsToItsCause()

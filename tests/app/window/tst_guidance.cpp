@@ -348,6 +348,7 @@ private Q_SLOTS:
     void theSearchLeadsToTheTalosConfigOfAMachine()
     {
         QCOMPARE(firstHit(u"talos config worker-2"_s), u"Talos config of worker-2"_s);
+        QCOMPARE(firstHit(u"blog replicas"_s), u"blog (Application)"_s);
     }
 
     void editingTheVersionsLeavesTheYamlTab()

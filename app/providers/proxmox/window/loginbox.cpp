@@ -4,6 +4,7 @@
 
 #include "app/providers/proxmox/window/commandbox.h"
 #include "backends/providers/proxmox/preflight/grants.h"
+#include "model/base/text.h"
 #include "qml/theme/theme.h"
 
 #include <QComboBox>
@@ -115,6 +116,9 @@ void LoginBox::setPlace(const QString &store, const QString &entry)
     QString text = tr("The secret is stored as “%1” in %2, never in the castle file. If it is "
                       "already stored, leave the field empty.")
                        .arg(entry, store);
+    if (store == Text::tr("the system keychain")) {
+        text += u' ' + tr("Without a keychain, Castello offers an encrypted file.");
+    }
     if (isPerson()) {
         text += u' ' + tr("A two-factor code is requested when needed and never stored.");
     }

@@ -51,7 +51,7 @@ ProviderDialog::ProviderDialog(Workspace *workspace, const QString &key, QWidget
     , m_doing(new QLabel(this))
     , m_progress(new QProgressBar(this))
     , m_stop(new QPushButton(tr("Sto&p"), this))
-    , m_useKeyFile(new QPushButton(tr("Use a passphrase file…"), this))
+    , m_useKeyFile(new QPushButton(tr("Use an encrypted file…"), this))
     , m_import(new QPushButton(this))
 {
     setObjectName(u"providerDialog"_s);
