@@ -3463,6 +3463,10 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
         <source>Shows the settings of the whole castle, such as its versions</source>
         <translation type="unfinished"></translation>
     </message>
+    <message>
+        <source>Show the Talos config</source>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
     <name>castello::IpAddress</name>
@@ -6071,14 +6075,6 @@ Click to add it, or drag it onto the canvas.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Create the passphrase file</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Unlock the passphrase file</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>Your secrets are stored in one encrypted file. Nobody can recover them without this passphrase.</source>
         <translation type="unfinished"></translation>
     </message>
@@ -6184,6 +6180,14 @@ Click to add it, or drag it onto the canvas.</source>
     </message>
     <message>
         <source>Unlock the key file</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Choose a passphrase for the encrypted file</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Unlock the encrypted file</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -6829,10 +6833,6 @@ Runs after: %2</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>New or existing secrets file</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>&amp;Trust the SSH key</source>
         <translation type="unfinished"></translation>
     </message>
@@ -6858,6 +6858,10 @@ Runs after: %2</source>
     </message>
     <message>
         <source>Store secrets in an encrypted file</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>New or existing file</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -7333,6 +7337,10 @@ Runs after: %2</source>
     </message>
     <message>
         <source>machines not queried yet</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Try a failure</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -8409,10 +8417,6 @@ Runs after: %2</source>
     </message>
     <message>
         <source>the system keychain</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>the passphrase file %1</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -19919,15 +19923,19 @@ Runs after: %2</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>This computer cannot query the Image Factory, which builds the Talos image. Check the internet connection, or upload the image from a file.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Your switch must carry VLAN %1 between the hosts; otherwise, change or remove the network %2.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>Your secrets are stored in %1.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>This computer cannot query the Image Factory, and a deploy needs its Talos image. Check the internet connection, or upload the image from a file.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Your switch must carry VLAN %1 between the hosts; otherwise, change or remove the network “%2”.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the encrypted file %1</source>
         <translation type="unfinished"></translation>
     </message>
 </context>

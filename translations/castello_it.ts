@@ -3467,6 +3467,10 @@ Non invia a nessuno informazioni su di te. Licenza: Apache 2.0.</translation>
         <source>Shows the settings of the whole castle, such as its versions</source>
         <translation>Mostra le impostazioni dell&apos;intero castello, come le versioni</translation>
     </message>
+    <message>
+        <source>Show the Talos config</source>
+        <translation>Mostra la configurazione Talos</translation>
+    </message>
 </context>
 <context>
     <name>castello::IpAddress</name>
@@ -6077,14 +6081,6 @@ Fai clic per aggiungerlo, o trascinalo sul canvas.</translation>
         <translation>Scegli prima il laboratorio come destinazione</translation>
     </message>
     <message>
-        <source>Create the passphrase file</source>
-        <translation>Crea il file protetto da passphrase</translation>
-    </message>
-    <message>
-        <source>Unlock the passphrase file</source>
-        <translation>Sblocca il file protetto da passphrase</translation>
-    </message>
-    <message>
         <source>Your secrets are stored in one encrypted file. Nobody can recover them without this passphrase.</source>
         <translation>I tuoi segreti sono salvati in un unico file cifrato. Senza questa passphrase nessuno può recuperarli.</translation>
     </message>
@@ -6191,6 +6187,14 @@ Fai clic per aggiungerlo, o trascinalo sul canvas.</translation>
     <message>
         <source>Unlock the key file</source>
         <translation>Sblocca il file delle chiavi</translation>
+    </message>
+    <message>
+        <source>Choose a passphrase for the encrypted file</source>
+        <translation>Scegli una passphrase per il file cifrato</translation>
+    </message>
+    <message>
+        <source>Unlock the encrypted file</source>
+        <translation>Sblocca il file cifrato</translation>
     </message>
 </context>
 <context>
@@ -6836,10 +6840,6 @@ Viene eseguito dopo: %2</translation>
         <translation>Considerare attendibile la chiave SSH di %1?</translation>
     </message>
     <message>
-        <source>New or existing secrets file</source>
-        <translation>File dei segreti, nuovo o esistente</translation>
-    </message>
-    <message>
         <source>&amp;Trust the SSH key</source>
         <translation>&amp;Considera attendibile la chiave</translation>
     </message>
@@ -6866,6 +6866,10 @@ Viene eseguito dopo: %2</translation>
     <message>
         <source>Store secrets in an encrypted file</source>
         <translation>Salva i segreti in un file cifrato</translation>
+    </message>
+    <message>
+        <source>New or existing file</source>
+        <translation>File nuovo o esistente</translation>
     </message>
 </context>
 <context>
@@ -7341,6 +7345,10 @@ Viene eseguito dopo: %2</translation>
     <message>
         <source>machines not queried yet</source>
         <translation>macchine non ancora interrogate</translation>
+    </message>
+    <message>
+        <source>Try a failure</source>
+        <translation>Prova un guasto</translation>
     </message>
 </context>
 <context>
@@ -8422,10 +8430,6 @@ Viene eseguito dopo: %2</translation>
     <message>
         <source>the system keychain</source>
         <translation>il portachiavi di sistema</translation>
-    </message>
-    <message>
-        <source>the passphrase file %1</source>
-        <translation>il file protetto da passphrase %1</translation>
     </message>
     <message>
         <source>the Talos secrets bundle cannot be used: %1: %2; restore the file from Git or a backup</source>
@@ -19929,16 +19933,20 @@ Viene eseguito dopo: %2</translation>
         <translation>questo computer non raggiunge factory.talos.dev</translation>
     </message>
     <message>
-        <source>This computer cannot query the Image Factory, which builds the Talos image. Check the internet connection, or upload the image from a file.</source>
-        <translation>Questo computer non riesce a interrogare la Image Factory, che crea l&apos;immagine di Talos. Controlla la connessione a Internet, oppure carica l&apos;immagine da un file.</translation>
-    </message>
-    <message>
-        <source>Your switch must carry VLAN %1 between the hosts; otherwise, change or remove the network %2.</source>
-        <translation>Il tuo switch deve trasportare la VLAN %1 tra gli host; altrimenti modifica o rimuovi la rete %2.</translation>
-    </message>
-    <message>
         <source>Your secrets are stored in %1.</source>
         <translation>Posizione dei tuoi segreti: %1.</translation>
+    </message>
+    <message>
+        <source>This computer cannot query the Image Factory, and a deploy needs its Talos image. Check the internet connection, or upload the image from a file.</source>
+        <translation>Questo computer non riesce a interrogare la Image Factory, e un deploy richiede la sua immagine di Talos. Controlla la connessione a Internet, oppure carica l&apos;immagine da un file.</translation>
+    </message>
+    <message>
+        <source>Your switch must carry VLAN %1 between the hosts; otherwise, change or remove the network “%2”.</source>
+        <translation>Il tuo switch deve trasportare la VLAN %1 tra gli host; altrimenti modifica o rimuovi la rete “%2”.</translation>
+    </message>
+    <message>
+        <source>the encrypted file %1</source>
+        <translation>il file cifrato %1</translation>
     </message>
 </context>
 <context>

@@ -115,7 +115,7 @@ void MainWindow::makeShell()
         makeMenus(menuBar(), m_actions, m_settings, m_files, *panels));
     menuBar()->hide();
     column->insertWidget(0, m_topBar);
-    auto *status = new StatusLine(&m_workspace, m_actions.action(u"cluster.backup"_s), this);
+    auto *status = new StatusLine(&m_workspace, m_actions, this);
     status->offer(m_actions.action(u"view.fold"_s));
     setStatusBar(status);
     panels->setSurroundings({status, m_topBar, m_messages});

@@ -2,10 +2,12 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/window/statusline.h"
 
+#include "app/panels/living/drillpanel.h"
 #include "app/widgets/elidedlabel.h"
 #include "app/widgets/focus.h"
 #include "app/widgets/parts.h"
 #include "app/widgets/style/icons.h"
+#include "app/window/actionregistry.h"
 #include "model/base/text.h"
 #include "model/health/rootcauses.h"
 
@@ -34,7 +36,7 @@ QLabel *makeLabel(const QString &name, QWidget *parent)
 
 } // namespace
 
-StatusLine::StatusLine(Workspace *workspace, QAction *backUp, QWidget *parent)
+StatusLine::StatusLine(Workspace *workspace, const ActionRegistry &actions, QWidget *parent)
     : QStatusBar(parent)
     , m_workspace(workspace)
 
@@ -42,7 +44,8 @@ StatusLine::StatusLine(Workspace *workspace, QAction *backUp, QWidget *parent)
     , m_elsewhere(makeLabel(u"deployedElsewhere"_s, this))
     , m_plan(makeLabel(u"planState"_s, this))
     , m_health(new QPushButton(this))
-    , m_backUp(newButton(u"statusBackUp"_s, backUp, u"link"_s))
+    , m_backUp(newButton(u"statusBackUp"_s, actions.action(u"cluster.backup"_s), u"link"_s))
+    , m_drills(newButton(u"statusDrills"_s, actions.action(u"go.drills"_s), u"link"_s))
     , m_problems(new QPushButton(this))
 {
     setObjectName(u"statusLine"_s);
@@ -57,6 +60,8 @@ StatusLine::StatusLine(Workspace *workspace, QAction *backUp, QWidget *parent)
     addWidget(m_world, 1);
     m_backUp->setText(Text::tr("Back up now"));
     addPermanentWidget(m_backUp);
+    m_drills->setText(tr("Try a failure"));
+    addPermanentWidget(m_drills);
     addPermanentWidget(m_elsewhere);
     addPermanentWidget(m_plan);
     addPermanentWidget(m_problems);
@@ -147,6 +152,10 @@ void StatusLine::showWorld()
     setShown(m_backUp,
         m_workspace->session.castle().components.backups && !m_workspace->run.isBusy()
             && !backupSummaryOf(health.items()).unprotected.isEmpty(),
+        m_problems);
+    setShown(m_drills,
+        drillObstacle(*m_workspace).isEmpty() && !m_workspace->run.isBusy() && health.rowCount() > 0
+            && health.attentionCount() == 0,
         m_problems);
     showElsewhere(view ? view->elsewhere : QList<OtherDeployment>());
 }

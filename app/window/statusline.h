@@ -12,14 +12,16 @@ class QPushButton;
 
 namespace castello {
 
+class ActionRegistry;
+
 /// The line at the foot of the window: how the world stands, whether the plan holds, how many
 /// problems there are.
 class StatusLine : public QStatusBar
 {
     Q_OBJECT
 public:
-    /// Both must outlive it. `backUp` is offered while a volume has no backup.
-    StatusLine(Workspace *workspace, QAction *backUp, QWidget *parent = nullptr);
+    /// Both must outlive it.
+    StatusLine(Workspace *workspace, const ActionRegistry &actions, QWidget *parent = nullptr);
 
     /// Adds a button for the command at the right end.
     void offer(QAction *command);
@@ -41,7 +43,8 @@ private:
     QLabel *m_elsewhere;
     QLabel *m_plan;
     QPushButton *m_health;
-    QPushButton *m_backUp;
+    QPushButton *m_backUp; ///< while a volume has no backup
+    QPushButton *m_drills; ///< while a cluster runs in the lab
     QPushButton *m_problems;
 };
 

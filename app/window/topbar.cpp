@@ -158,7 +158,11 @@ void TopBar::refresh()
     const bool isPlanning = m_workspace->run.activity() == RunController::Activity::Planning;
     const QString text
         = isPlanning ? tr("Planning…") : m_actions->action(u"run.deploy"_s)->text().remove(u'&');
-    m_deploy->setText(count > 0 ? text + u"\u2003\u2003\u2002"_s : text); // room for the count
+    m_deploy->setText(text + u"\u2003\u2003\u2002"_s); // room for the count
+    m_deploy->setMinimumWidth(m_deploy->sizeHint().width()); // or Undo would move with the count
+    if (count == 0) {
+        m_deploy->setText(text);
+    }
     m_deploy->setAccessibleName(text);
     m_deploy->setAccessibleDescription(
         count > 0 ? tr("%n pending change(s)", nullptr, int(count)) : QString());

@@ -226,6 +226,11 @@ void MainWindow::addSetupCommands()
                 : QString());
     });
     auto *fixes = new SetupFixes({&m_workspace, &m_actions, m_messages, m_workbench});
+    connect(m_workbench, &Workbench::fixWanted, m_messages, [this](SetupFix fix) {
+        if (fix == SetupFix::CheckAgain) {
+            m_messages->dismiss(u"setupMessage"_s); // it is about the step before
+        }
+    });
     connect(m_workbench, &Workbench::fixWanted, fixes, &SetupFixes::apply);
     // A saved castle stays saved, or every step of the checklist would reopen its first step.
     connect(&m_workspace.session, &DocumentSession::modifiedChanged, this, [this](bool isModified) {

@@ -197,7 +197,7 @@ void Workbench::shareSpace()
     const int health = sizeOf(m_panels[u"health"_s], std::clamp(width() / 3, 380, 630));
     m_columns->setSizes(
         {sidebar, rest(m_columns->width(), {sidebar, inspector, health}), inspector, health});
-    const int monitors = sizeOf(m_monitors, std::max(220, height() * 27 / 100));
+    const int monitors = sizeOf(m_monitors, std::max(220, height() / 4));
     const int activity = sizeOf(m_activity, std::max(240, height() / 3));
     m_rows->setSizes({rest(height(), {monitors, activity}), monitors, activity});
 }

@@ -10,7 +10,7 @@ Item {
 
     /// What it does, translated.
     property string tip
-    readonly property bool isHovered: mouse.containsMouse
+    readonly property bool isHovered: hover.hovered
     readonly property bool isPressed: mouse.pressed
 
     signal clicked
@@ -25,11 +25,15 @@ Item {
     Keys.onReturnPressed: clicked()
     Keys.onSpacePressed: clicked()
 
+    // MouseArea.containsMouse stays true if the click moves the item.
+    HoverHandler {
+        id: hover
+    }
+
     MouseArea {
         id: mouse
 
         anchors.fill: parent
-        hoverEnabled: true
 
         onClicked: root.clicked()
     }

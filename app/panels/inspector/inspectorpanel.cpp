@@ -210,7 +210,9 @@ void InspectorPanel::makeFrame()
     connect(m_editYaml, &QPushButton::clicked, this, [this] {
         openYamlBlock(&m_workspace->session, m_workspace->selection.current(), this);
     });
+    m_showConfig = newButton(u"showTalosConfig"_s, tr("Show the Talos config"));
     column->addWidget(m_findingBox);
+    column->addWidget(m_showConfig);
     column->addWidget(m_formBox);
     m_chartValues = newParagraph({}, u"note"_s);
     m_chartValues->setObjectName(u"chartValues"_s);
@@ -277,6 +279,11 @@ void InspectorPanel::addTabs()
         connect(tab, &YamlTab::codeWanted, this, &InspectorPanel::codeWanted);
         return tab;
     });
+    connect(m_showConfig, &QPushButton::clicked, this, [this] {
+        auto *yaml = findChild<QWidget *>(u"itemYaml"_s);
+        m_tabs->setCurrent(yaml);
+        focusInto(yaml);
+    });
     m_tabs->add(newScrollArea(m_now), tr("Live"));
     addLazy(u"itemLogs"_s, tr("Logs"), [this] {
         return (new LogsPanel(m_workspace))->narrowedToSelection();
@@ -330,8 +337,14 @@ void InspectorPanel::orderTab()
     QList<QWidget *> parts = m_findingBox->findChildren<QWidget *>(Qt::FindDirectChildrenOnly);
     chainTab(m_tabs->findChild<QTabBar *>(),
         parts
-            + QList<QWidget *> {
-                m_formBox, m_editYaml, m_fold, m_advancedBox, m_open, m_duplicate, m_remove});
+            + QList<QWidget *> {m_showConfig,
+                m_formBox,
+                m_editYaml,
+                m_fold,
+                m_advancedBox,
+                m_open,
+                m_duplicate,
+                m_remove});
 }
 
 /// Rebuilds the rows and gives the focus back to the field of the same name.
@@ -495,6 +508,7 @@ void InspectorPanel::showActions()
     m_duplicate->setVisible(paths.size() == 1 && canBeMany);
     QWidget *heir = m_tabs->findChild<QTabBar *>();
     setShown(m_remove, !paths.isEmpty(), heir);
+    setShown(m_showConfig, paths.size() == 1 && kind == ItemKind::Machine, heir);
     m_editYaml->setText(yamlBlockCommand(paths.value(0)));
     setShown(m_editYaml, paths.size() <= 1 && !m_editYaml->text().isEmpty(), heir);
     m_chartValues->setText(chartValuesText(m_workspace->session.castle(), paths.value(0)));

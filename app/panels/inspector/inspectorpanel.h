@@ -84,6 +84,7 @@ private:
     QWidget *m_settings = nullptr;
     QPushButton *m_toCastle = nullptr;
     QPushButton *m_editYaml = nullptr;
+    QPushButton *m_showConfig = nullptr;
     QLabel *m_chartValues = nullptr;
     QLabel *m_title = nullptr;
     QLabel *m_kind = nullptr;

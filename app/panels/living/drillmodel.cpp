@@ -100,7 +100,9 @@ void CourseDelegate::paint(
         QColor colour = gauge.isWhole() ? theme.ok()
             : gauge.isServing()         ? QColor(kAmber)
                                         : theme.error();
-        colour.setAlphaF(gauge.isServing() ? 0.55F : 1.0F); // an outage stands out
+        colour.setAlphaF(!gauge.isServing() ? 1.0F
+                : theme.isDark()            ? 0.75F
+                                            : 0.55F); // an outage stands out
         painter->fillRect(
             left, area.bottom() + 1 - height, xOf(samples.at(at + 1)) - left, height, colour);
     }

@@ -42,13 +42,17 @@ public:
 
     [[nodiscard]] QVariant data(const QModelIndex &index, int role) const override
     {
-        const QVariant whole = QIdentityProxyModel::data(index, role);
-        if (role == Qt::DisplayRole && index.column() == EventsModel::TimeColumn) {
-            return m_events->at(index.row()).time.toLocalTime().toString(u"HH:mm:ss");
+        if (role != Qt::DisplayRole) {
+            return QIdentityProxyModel::data(index, role);
         }
-        return role == Qt::DisplayRole && index.column() == EventsModel::MessageColumn
-            ? whole.toString().section(u". "_s, 0, 0)
-            : whole;
+        const CastleEvent &event = m_events->at(index.row());
+        QStringList subject = event.subject.split(u'/');
+        subject.removeDuplicates(); // an application has a namespace of its own name
+        return QStringList {event.time.toLocalTime().toString(u"HH:mm:ss"),
+            subject.join(u'/'),
+            event.reason,
+            event.message.section(u". "_s, 0, 0)}
+            .value(index.column());
     }
 
 private:
@@ -118,7 +122,9 @@ DrillPanel::DrillPanel(Workspace *workspace, QAction *end, QWidget *parent)
     auto *table = new LivingTable(u"drillTable"_s,
         tr("State of the components during the drill"),
         m_model,
-        {u"Longhorn replicas MM"_s, u"0 of 3, unavailable"_s, QString()});
+        {Gauge {Gauge::Kind::Longhorn}.title() + u" M"_s,
+            Gauge {Gauge::Kind::Application, {}, 0, 1}.stateText(),
+            QString()});
     table->setItemDelegateForColumn(DrillModel::CourseColumn, new CourseDelegate(m_model));
     table->setPlaceholder(tr("Quorum, replicas and applications are shown here."));
     table->makeDense();
@@ -130,7 +136,7 @@ DrillPanel::DrillPanel(Workspace *workspace, QAction *end, QWidget *parent)
     halves->setHandleWidth(1);
     halves->addWidget(table);
     halves->addWidget(newFrame({}, m_pages));
-    halves->setSizes({4300, 5700});
+    halves->setSizes({4700, 5300});
     m_pages->addWidget(m_report);
     m_pages->addWidget(newProgressPage());
     fill({m_kind, m_target, m_start}, {halves});

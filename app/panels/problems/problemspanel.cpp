@@ -196,11 +196,12 @@ int ProblemsPanel::warningCount() const
 
 void ProblemsPanel::refresh()
 {
-    m_model->setDiagnostics(m_workspace->problems());
-    showCounts();
-    if (m_view->hasFocus() && !m_view->selectionModel()->hasSelection()) {
-        m_view->setCurrentIndex(m_filter->index(0, 0));
+    QList<Diagnostic> problems = m_workspace->problems();
+    for (Diagnostic &problem : problems) {
+        problem.summary = asSentence(problem.summary, m_workspace->session.castle());
     }
+    m_model->setDiagnostics(problems);
+    showCounts();
     showDetail();
 }
 

@@ -118,12 +118,12 @@ void ProblemsView::setModel(QAbstractItemModel *model)
     }
 }
 
+/// Selects a row, because nothing else shows that the list has the focus.
 void ProblemsView::focusInEvent(QFocusEvent *event)
 {
     QTreeView::focusInEvent(event);
     if (event->reason() != Qt::MouseFocusReason && !selectionModel()->hasSelection()) {
-        setCurrentIndex(
-            currentIndex()); // selects it, so that the arrow keys start from a visible row
+        setCurrentIndex(currentIndex().isValid() ? currentIndex() : model()->index(0, 0));
     }
 }
 

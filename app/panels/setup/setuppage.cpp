@@ -167,10 +167,16 @@ SetupPage::SetupPage(SetupStatus *status, QAction *deploy)
                                   m_deploy},
         20,
         {0, 0, 0, 6});
-    QFrame *column = newFrame({}, newColumn({newRow({back, nullptr}), head, m_cards, nullptr}, 4));
-    column->setMaximumWidth(1200);
-    setLayout(newColumn({newScrollArea(
-        newFrame(u"ground"_s, newRow({nullptr, {column, 100}, nullptr}, 0, {16, 10, 16, 16})))}));
+    // The progress stays in view while the cards scroll.
+    const auto centred = [](QLayout *content, const QMargins &margins) {
+        QFrame *column = newFrame({}, content);
+        column->setMaximumWidth(1200);
+        return newFrame(u"ground"_s, newRow({nullptr, {column, 100}, nullptr}, 0, margins));
+    };
+    setLayout(
+        newColumn({centred(newColumn({newRow({back, nullptr}), head}, 4), {16, 10, 16, 4}),
+                      {newScrollArea(centred(newColumn({m_cards, nullptr}), {16, 0, 16, 16})), 1}},
+            0));
     connect(back, &QPushButton::clicked, this, &SetupPage::backWanted);
     connect(m_again, &QPushButton::clicked, status, &SetupStatus::checkAgain);
     connect(status, &SetupStatus::changed, this, &SetupPage::refresh);

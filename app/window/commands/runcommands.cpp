@@ -232,7 +232,8 @@ void RunCommands::askForPassphrase(bool isNewFile)
 {
     auto *dialog = new FormDialog(m_window,
         u"passphraseDialog"_s,
-        isNewFile ? tr("Create the passphrase file") : tr("Unlock the passphrase file"),
+        isNewFile ? tr("Choose a passphrase for the encrypted file")
+                  : tr("Unlock the encrypted file"),
         isNewFile ? tr("Your secrets are stored in one encrypted file. Nobody can recover them "
                        "without this passphrase.")
                   : tr("Your secrets are stored in an encrypted file."),

@@ -179,7 +179,7 @@ void SetupFixes::askForPassphraseFile()
            "keychain. You choose its passphrase when the first secret is saved."),
         tr("Use this file"));
     const QLineEdit *path = dialog->addField(u"keyFilePath"_s,
-        tr("New or existing secrets file"),
+        tr("New or existing file"),
         QDir::toNativeSeparators(QDir::home().filePath(u"castello-keys.age"_s)));
     dialog->setCheck([path] {
         const QFileInfo file(path->text().trimmed());

@@ -79,10 +79,12 @@ QJsonArray gaugesOf(
     addApplication(u"CoreDNS"_s, u"kube-system"_s, u"kube-dns"_s, 2);
     const QString flux = u"flux-system"_s;
     const auto controllers = cluster.objects.list(u"apps/v1"_s, u"Deployment"_s, flux);
-    if (!controllers.isEmpty()) { // as in Health, Flux fails with any of its controllers
-        const bool works = std::ranges::all_of(controllers,
-            [&](const QJsonObject &it) { return countPods(flux, keyOf(it).name) > 0; });
-        gauges << gaugeJson(u"application"_s, works ? 1 : 0, 1, u"Flux"_s);
+    if (!controllers.isEmpty()) {
+        // The controllers for images and notifications are not needed to apply a commit.
+        const bool works = countPods(flux, u"source-controller"_s) > 0
+            && countPods(flux, u"kustomize-controller"_s) > 0
+            && countPods(flux, u"helm-controller"_s) > 0;
+        gauges << gaugeJson(u"application"_s, works ? 1 : 0, 1, u"Flux sync"_s);
     }
     return gauges;
 }

@@ -68,6 +68,18 @@ SetupCheck unreachedProviders(const Castle &castle, const Error &error)
             key}}};
 }
 
+/// An uploaded image may be the one that the deploy needs; only the plan can tell.
+SetupRow unreachedImageFactory(const ObservedWorld &world)
+{
+    const bool hasImage = !std::ranges::all_of(world.images, &QStringList::isEmpty);
+    return {u"Image Factory"_s,
+        hasImage ? SetupState::Warning : SetupState::Failed,
+        Text::tr(
+            "This computer cannot query the Image Factory, and a deploy needs its Talos image. "
+            "Check the internet connection, or upload the image from a file."),
+        {SetupFix::CheckAgain, SetupFix::UploadImage}};
+}
+
 Async<SetupCheck> checkProviders(ClusterPointer cluster, std::stop_token stop)
 {
     SetupCheck check {SetupTopic::Provider};
@@ -99,11 +111,7 @@ Async<SetupCheck> checkProviders(ClusterPointer cluster, std::stop_token stop)
     if (cluster->vms.isEmpty() && !cluster->castle.replica) {
         const auto versions = co_await cluster->site->factory->versions(stop);
         if (!versions && versions.error().code != ErrorCode::Cancelled) {
-            check.rows << SetupRow {u"Image Factory"_s,
-                SetupState::Warning,
-                Text::tr("This computer cannot query the Image Factory, which builds the Talos "
-                         "image. Check the internet connection, or upload the image from a file."),
-                {SetupFix::UploadImage, SetupFix::CheckAgain}};
+            check.rows << unreachedImageFactory(cluster->world);
         }
     }
     co_return check;
@@ -172,7 +180,7 @@ QString networksText(const Castle &castle)
         if (network.vlan) {
             facts << u"VLAN %1"_s.arg(*network.vlan);
             hints << Text::tr("Your switch must carry VLAN %1 between the hosts; otherwise, change "
-                              "or remove the network %2.")
+                              "or remove the network “%2”.")
                          .arg(*network.vlan)
                          .arg(key);
         }

@@ -181,7 +181,7 @@ Async<void> PassphraseKeyStore::remove(QString name)
 
 QString PassphraseKeyStore::description() const
 {
-    return Text::tr("the passphrase file %1").arg(m_file->path());
+    return Text::tr("the encrypted file %1").arg(m_file->path());
 }
 
 } // namespace castello

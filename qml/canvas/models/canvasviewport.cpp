@@ -13,7 +13,7 @@ namespace {
 constexpr double kControlsRoom = 54; // pixels above and below what is fitted
 constexpr double kWidthOfAllControls = 840; // pixels, with the zoom bar in their row
 constexpr double kMargin = 16; // pixels around what is fitted or revealed
-constexpr double kSmallDiagram = 0.6; // a zoom
+constexpr double kNarrowDiagram = 0.85; // of the width of the canvas
 
 /// How far a range must be moved to lie within another; its start wins when it is longer.
 double distanceInto(double start, double end, double from, double to)
@@ -80,9 +80,9 @@ void CanvasViewport::fit(const QRectF &scene)
     const QRectF whole
         = QRectF({}, m_size).adjusted(kMargin, kControlsRoom, -kMargin, -kMargin / 2);
     const QRectF above = whole.adjusted(0, 0, 0, kMargin / 2 - kControlsRoom);
-    // Messages appear at the bottom, so only a small diagram takes that room.
-    const bool fillsHeight = m_size.width() >= kWidthOfAllControls
-        && zoomIn(above) < std::min(kSmallDiagram, zoomIn(whole));
+    // Messages appear at the bottom, so the diagram takes that room only if it is short of height.
+    const bool fillsHeight = m_size.width() >= kWidthOfAllControls && zoomIn(above) < zoomIn(whole)
+        && area.width() * zoomIn(above) < kNarrowDiagram * whole.width();
     const QRectF room = fillsHeight ? whole : above;
     // Whole pixels, so that lines are crisp.
     set((room.center() - area.center() * zoomIn(room)).toPoint(), zoomIn(room));

@@ -208,6 +208,7 @@ private Q_SLOTS:
     void endsADrillEarly()
     {
         const QAction *end = m_stage->window->actionRegistry()->action(u"drill.end"_s);
+        QTRY_VERIFY_WITH_TIMEOUT(see(u"statusDrills"_s), kLong);
         QVERIFY(!end->isEnabled());
         clickLive(u"now.drill.crash"_s);
         QTest::mouseClick(see(u"drillEnd"_s), Qt::LeftButton);
@@ -240,7 +241,7 @@ private Q_SLOTS:
         CASTELLO_SAYS(test::labelsIn(see(u"health"_s)), u"other item");
         Q_EMIT canvas().drillWanted();
         awaitReport(u"etcd members: no quorum for"_s);
-        awaitReport(u"Flux: the application was unavailable"_s);
+        awaitReport(u"Flux sync: the application was unavailable"_s);
         QCOMPARE(canvas().property("drillText").toString(), QString());
         QTRY_COMPARE(canvas().attentionCount(), 0);
         QVERIFY(

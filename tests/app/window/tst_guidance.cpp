@@ -351,6 +351,14 @@ private Q_SLOTS:
         QCOMPARE(firstHit(u"blog replicas"_s), u"blog (Application)"_s);
     }
 
+    void theSettingsOfAMachineLeadToItsTalosConfig()
+    {
+        workspace().selection.select(u"groups.worker.machines.worker-2"_s);
+        QVERIFY(find("showTalosConfig")->isVisible());
+        find<QPushButton>("showTalosConfig")->click();
+        QTRY_VERIFY(find("inspectorYaml") && find("inspectorYaml")->isVisible());
+    }
+
     void editingTheVersionsLeavesTheYamlTab()
     {
         find<QTabBar>("inspectorPagesTabs")->setCurrentIndex(1);
@@ -392,6 +400,9 @@ private Q_SLOTS:
 
     void onlyAProblemOfTheProviderOffersToConnect()
     {
+        workspace().access.setPlace(Place::Providers);
+        workbench()->goTo(u"problems"_s); // the list has had a current row
+        workbench()->goTo(u"canvas"_s);
         workspace().access.setPlace(Place::Lab);
         workspace().live.setPlanFailure(PlanFailure {{},
             {{Severity::Error, u"preflight-image"_s, u"versions.talos"_s, {}, u"no"_s, {}, {}}}});
