@@ -7067,6 +7067,14 @@ Runs after: %2</source>
         <source>Everything is ready. Deploy shows a review before it creates anything.</source>
         <translation type="unfinished"></translation>
     </message>
+    <message>
+        <source>Talos image</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The Image Factory builds the image from which the machines boot.</source>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
     <name>castello::SetupStatus</name>
@@ -19891,10 +19899,6 @@ Runs after: %2</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Result: everything stayed available.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>Result: unavailable for some time: %1.</source>
         <translation type="unfinished"></translation>
     </message>
@@ -19936,6 +19940,14 @@ Runs after: %2</source>
     </message>
     <message>
         <source>the encrypted file %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Result: every listed component stayed available.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The Image Factory responds.</source>
         <translation type="unfinished"></translation>
     </message>
 </context>

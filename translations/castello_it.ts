@@ -7074,6 +7074,14 @@ Viene eseguito dopo: %2</translation>
         <source>Everything is ready. Deploy shows a review before it creates anything.</source>
         <translation>È tutto pronto. Il deploy mostra un riepilogo prima di creare qualsiasi cosa.</translation>
     </message>
+    <message>
+        <source>Talos image</source>
+        <translation>Immagine di Talos</translation>
+    </message>
+    <message>
+        <source>The Image Factory builds the image from which the machines boot.</source>
+        <translation>La Image Factory crea l&apos;immagine da cui si avviano le macchine.</translation>
+    </message>
 </context>
 <context>
     <name>castello::SetupStatus</name>
@@ -19901,10 +19909,6 @@ Viene eseguito dopo: %2</translation>
         <translation>Endpoint di Kubernetes (impostane uno)</translation>
     </message>
     <message>
-        <source>Result: everything stayed available.</source>
-        <translation>Risultato: tutto è rimasto disponibile.</translation>
-    </message>
-    <message>
         <source>Result: unavailable for some time: %1.</source>
         <translation>Risultato: non disponibili per un certo tempo: %1.</translation>
     </message>
@@ -19947,6 +19951,14 @@ Viene eseguito dopo: %2</translation>
     <message>
         <source>the encrypted file %1</source>
         <translation>il file cifrato %1</translation>
+    </message>
+    <message>
+        <source>Result: every listed component stayed available.</source>
+        <translation>Risultato: tutti i componenti elencati sono rimasti disponibili.</translation>
+    </message>
+    <message>
+        <source>The Image Factory responds.</source>
+        <translation>La Image Factory risponde.</translation>
     </message>
 </context>
 <context>

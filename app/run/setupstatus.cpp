@@ -98,7 +98,8 @@ void SetupStatus::check(bool isRequested)
     auto site = isWanted ? m_access->livingSite() : std::unexpected(Error());
     const auto before = std::exchange(m_checks, {{SetupTopic::CastleFile, checkCastleFile()}});
     for (const SetupTopic topic : setupTopicsOf(m_access->castle())) {
-        m_checks[topic] = {topic, site ? before.value(topic).rows : QList<SetupRow>()};
+        m_checks[topic]
+            = {topic, site ? before.value(topic).rows : QList<SetupRow>(), site.has_value()};
     }
     const auto fail = [this](const Error &error) {
         m_checks[SetupTopic::Provider].rows
@@ -120,6 +121,9 @@ void SetupStatus::check(bool isRequested)
             [site, report](const std::stop_token &stop) { return checkSetup(*site, report, stop); },
             [this, fail](const Result<void> &end) {
                 m_isChecked = true;
+                for (SetupCheck &check : m_checks) { // a failure can end the checks early
+                    check.isOutdated = false;
+                }
                 if (!end) {
                     fail(end.error());
                 }

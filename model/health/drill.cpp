@@ -79,7 +79,7 @@ QString unavailableLine(const QList<Vitals> &samples)
         }
     }
     return names.isEmpty()
-        ? Text::tr("Result: everything stayed available.")
+        ? Text::tr("Result: every listed component stayed available.")
         : Text::tr("Result: unavailable for some time: %1.").arg(names.join(", "_L1));
 }
 

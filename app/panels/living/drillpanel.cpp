@@ -122,7 +122,7 @@ DrillPanel::DrillPanel(Workspace *workspace, QAction *end, QWidget *parent)
     auto *table = new LivingTable(u"drillTable"_s,
         tr("State of the components during the drill"),
         m_model,
-        {Gauge {Gauge::Kind::Longhorn}.title() + u" M"_s,
+        {Gauge {Gauge::Kind::Longhorn}.title() + u" MM"_s,
             Gauge {Gauge::Kind::Application, {}, 0, 1}.stateText(),
             QString()});
     table->setItemDelegateForColumn(DrillModel::CourseColumn, new CourseDelegate(m_model));
@@ -162,6 +162,7 @@ QWidget *DrillPanel::newProgressPage()
     m_events->setPlaceholder(tr("No events yet."));
     m_events->horizontalHeader()->hide();
     m_events->makeDense();
+    m_events->setTextElideMode(Qt::ElideMiddle); // the end of a message names the state or the node
     m_events->hideColumn(EventsModel::ReasonColumn); // the message says the same
     connect(m_allEvents, &QPushButton::clicked, this, &DrillPanel::eventsWanted);
     return newFrame({},

@@ -51,6 +51,11 @@ TopicLook topicLook(SetupTopic topic)
             u"host"_s,
             SetupPage::tr("Server and credentials"),
             SetupPage::tr("Castello creates the machines through the provider's API.")};
+    case SetupTopic::Image:
+        return {u"image"_s,
+            u"worker"_s,
+            SetupPage::tr("Talos image"),
+            SetupPage::tr("The Image Factory builds the image from which the machines boot.")};
     case SetupTopic::Addresses:
         return {u"addresses"_s,
             u"network"_s,
@@ -297,6 +302,7 @@ QWidget *SetupPage::newCard(const SetupCheck &check, bool isNext)
     QLabel *text = newParagraph(isSingle ? check.rows.first().text : look.purpose, u"muted"_s);
     text->setTextInteractionFlags(Qt::TextSelectableByMouse);
     QLabel *pill = check.topic == SetupTopic::Publishing ? newPill(tr("Reminders, not counted"))
+        : check.isOutdated                               ? newPill(tr("Checking…"))
                                                          : newStatePill(check.state());
     pill->setObjectName(u"setupState."_s + look.name);
     QBoxLayout *head = newRow({new IconView(20, toneIcon(tone)),

@@ -69,15 +69,22 @@ SetupCheck unreachedProviders(const Castle &castle, const Error &error)
 }
 
 /// An uploaded image may be the one that the deploy needs; only the plan can tell.
-SetupRow unreachedImageFactory(const ObservedWorld &world)
+Async<SetupCheck> checkImageFactory(ClusterPointer cluster, std::stop_token stop)
 {
-    const bool hasImage = !std::ranges::all_of(world.images, &QStringList::isEmpty);
-    return {u"Image Factory"_s,
-        hasImage ? SetupState::Warning : SetupState::Failed,
-        Text::tr(
+    const auto versions = co_await cluster->site->factory->versions(stop);
+    if (!versions && versions.error().code == ErrorCode::Cancelled) {
+        co_return std::unexpected(versions.error());
+    }
+    SetupRow row {{}, SetupState::Ready, Text::tr("The Image Factory responds.")};
+    if (!versions) {
+        const bool hasImage = !std::ranges::all_of(cluster->world.images, &QStringList::isEmpty);
+        row.state = hasImage ? SetupState::Warning : SetupState::Failed;
+        row.text = Text::tr(
             "This computer cannot query the Image Factory, and a deploy needs its Talos image. "
-            "Check the internet connection, or upload the image from a file."),
-        {SetupFix::CheckAgain, SetupFix::UploadImage}};
+            "Check the internet connection, or upload the image from a file.");
+        row.fixes = {SetupFix::CheckAgain, SetupFix::UploadImage};
+    }
+    co_return SetupCheck {SetupTopic::Image, {row}};
 }
 
 Async<SetupCheck> checkProviders(ClusterPointer cluster, std::stop_token stop)
@@ -106,12 +113,6 @@ Async<SetupCheck> checkProviders(ClusterPointer cluster, std::stop_token stop)
                 text.arg(serverOf(cluster->castle.providers.value(key))),
                 {SetupFix::Connect},
                 key};
-        }
-    }
-    if (cluster->vms.isEmpty() && !cluster->castle.replica) {
-        const auto versions = co_await cluster->site->factory->versions(stop);
-        if (!versions && versions.error().code != ErrorCode::Cancelled) {
-            check.rows << unreachedImageFactory(cluster->world);
         }
     }
     co_return check;
@@ -332,6 +333,9 @@ SetupState SetupCheck::state() const
 QList<SetupTopic> setupTopicsOf(const Castle &castle)
 {
     QList<SetupTopic> topics {SetupTopic::KeyStore, SetupTopic::Provider};
+    if (!castle.replica) {
+        topics << SetupTopic::Image;
+    }
     if (!hasAssignedAddresses(castle)) {
         topics << SetupTopic::Addresses;
     }
@@ -385,6 +389,12 @@ Async<void> checkSetup(SiteRequest request, ReportCheck report, std::stop_token 
             reportWhenDone(SetupTopic::Provider, checkProviders(*cluster, stop), report));
     } else {
         report(unreachedProviders(request.castle, cluster.error()));
+    }
+    if (topics.contains(SetupTopic::Image) && cluster) {
+        CASTELLO_CO_CHECK(
+            reportWhenDone(SetupTopic::Image, checkImageFactory(*cluster, stop), report));
+    } else if (topics.contains(SetupTopic::Image)) {
+        report({SetupTopic::Image});
     }
     if (topics.contains(SetupTopic::Addresses) && cluster) {
         CASTELLO_CO_CHECK(

@@ -14,6 +14,7 @@ enum class SetupTopic {
     CastleFile,
     KeyStore,
     Provider,
+    Image,
     Addresses,
     AgeKey,
     Git,
@@ -62,6 +63,7 @@ struct SetupCheck
 {
     SetupTopic topic = SetupTopic::Provider;
     QList<SetupRow> rows {}; ///< none = not checked yet
+    bool isOutdated = false; ///< the rows are those of the last check, and a new one runs
 
     /// That of its worst row.
     [[nodiscard]] SetupState state() const;

@@ -258,7 +258,7 @@ private Q_SLOTS:
         m_user->fill(u"secretValue"_s, kBucketSecret);
         m_user->press(u"formAccept"_s);
         expect(u"secrets"_s, u"Ready"_s);
-        m_user->waitForText(u"setupProgress"_s, u"8 of 8 ready"_s);
+        m_user->waitForText(u"setupProgress"_s, u"9 of 9 ready"_s);
         QVERIFY(!workspace().session.isModified());
         QVERIFY(m_user->see(u"setupDeploy"_s));
     }
@@ -277,7 +277,7 @@ private Q_SLOTS:
     {
         m_user->fill(u"field.talos"_s, u"v1.14.0"_s);
         m_user->key(Qt::Key_S, Qt::ControlModifier);
-        m_user->waitForText(u"setupSummary"_s, u"Last check: 8 of 8 ready"_s);
+        m_user->waitForText(u"setupSummary"_s, u"Last check: 9 of 9 ready"_s);
         m_user->press(u"deployButton"_s);
         m_user->waitForText(u"impact.reboots"_s, u"8 node"_s);
         confirmAndWait(RunReport::Kind::Deployed);
