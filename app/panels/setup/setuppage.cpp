@@ -278,7 +278,7 @@ void SetupPage::refresh()
         : std::ranges::find(checks, SetupState::Warning, &SetupCheck::state);
     QWidget *nextButton = next == checks.cend() ? m_deploy : nullptr;
     for (auto check = checks.cbegin(); check != checks.cend(); ++check) {
-        QWidget *card = newCard(*check, check == next);
+        QWidget *card = newCard(*check, check == next && !check->isOutdated);
         m_cards->addWidget(card);
         card->show();
         if (auto *again = focused.isEmpty() ? nullptr : card->findChild<QWidget *>(focused)) {

@@ -225,8 +225,10 @@ Async<SetupCheck> scanAddresses(ClusterPointer cluster, std::stop_token stop)
             Text::tr("No other device responds. Keep these addresses out of your DHCP range: %1.")
                 .arg(staticAddressesText(*cluster)),
             {SetupFix::CheckAgain}};
+        const bool hasVlan = std::ranges::any_of(
+            cluster->castle.networks, [](const Network &it) { return it.vlan.has_value(); });
         check.rows << SetupRow {{},
-            SetupState::Ready,
+            hasVlan ? SetupState::Warning : SetupState::Ready, // the switch cannot be checked
             networksText(cluster->castle),
             {SetupFix::EditItem},
             networkPath(cluster->castle.networks.keys().value(0))};
