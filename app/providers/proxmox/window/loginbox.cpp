@@ -4,7 +4,6 @@
 
 #include "app/providers/proxmox/window/commandbox.h"
 #include "backends/providers/proxmox/preflight/grants.h"
-#include "model/base/text.h"
 #include "qml/theme/theme.h"
 
 #include <QComboBox>
@@ -99,7 +98,7 @@ void LoginBox::followKind()
         m_name->setText(isPerson() ? kUsualUser : kUsualToken);
     }
     m_commands->setVisible(!isPerson());
-    setPlace(m_store, m_entry);
+    setPlace(m_store, m_isKeychain, m_entry);
     Q_EMIT changed();
 }
 
@@ -109,14 +108,15 @@ void LoginBox::addCommands()
     layout()->addWidget(m_commands);
 }
 
-void LoginBox::setPlace(const QString &store, const QString &entry)
+void LoginBox::setPlace(const QString &store, bool isKeychain, const QString &entry)
 {
     m_store = store;
+    m_isKeychain = isKeychain;
     m_entry = entry;
     QString text = tr("The secret is stored as “%1” in %2, never in the castle file. If it is "
                       "already stored, leave the field empty.")
                        .arg(entry, store);
-    if (store == Text::tr("the system keychain")) {
+    if (isKeychain) {
         text += u' ' + tr("Without a keychain, Castello offers an encrypted file.");
     }
     if (isPerson()) {

@@ -24,7 +24,7 @@ public:
     explicit LoginBox(QWidget *parent = nullptr);
 
     /// Where the credentials are kept: in which store, under which name.
-    void setPlace(const QString &store, const QString &entry);
+    void setPlace(const QString &store, bool isKeychain, const QString &entry);
     /// `USER@REALM!ID`, or `USER@REALM` of a person.
     [[nodiscard]] QString name() const;
     void setName(const QString &name);
@@ -57,6 +57,7 @@ private:
     QLineEdit *m_secret;
     QLabel *m_place;
     QString m_store;
+    bool m_isKeychain = false;
     QString m_entry;
     QPushButton *m_connect;
     CommandBox *m_commands;

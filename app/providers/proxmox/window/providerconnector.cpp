@@ -4,6 +4,7 @@
 
 #include "app/run/enginethread.h"
 #include "backends/providers/credentials.h"
+#include "backends/secrets/keystores/keychainkeystore.h"
 
 namespace castello {
 
@@ -21,6 +22,12 @@ QString ProviderConnector::keyStoreName() const
 {
     const auto keys = m_run->access().keyStore();
     return keys ? (*keys)->description() : QString();
+}
+
+bool ProviderConnector::usesKeychain() const
+{
+    const auto keys = m_run->access().keyStore();
+    return keys && std::dynamic_pointer_cast<KeychainKeyStore>(*keys);
 }
 
 void ProviderConnector::setActivity(Activity activity)

@@ -28,6 +28,7 @@ public:
     [[nodiscard]] Activity activity() const { return m_activity; }
     /// Where credentials are kept, translated: “the system keychain”.
     [[nodiscard]] QString keyStoreName() const;
+    [[nodiscard]] bool usesKeychain() const;
 
     void look(const QUrl &url, const std::optional<TlsTrust> &known);
     enum class Kept {

@@ -157,7 +157,7 @@ void ProviderDialog::connectParts()
     connect(m_import, &QPushButton::clicked, this, &ProviderDialog::import);
     connect(m_useKeyFile, &QPushButton::clicked, this, &ProviderDialog::keyFileWanted);
     connect(&m_workspace->access, &SiteAccess::keysChanged, this, [this] {
-        m_login->setPlace(m_connector->keyStoreName(), entry());
+        m_login->setPlace(m_connector->keyStoreName(), m_connector->usesKeychain(), entry());
         if (!m_useKeyFile->isHidden()) {
             m_error->hide();
             m_useKeyFile->hide();
@@ -195,7 +195,7 @@ void ProviderDialog::followName()
         m_server->setProvider(provider);
     }
     m_offer->setWish(provider, listedHosts(castle, key()), castle.networks.keys());
-    m_login->setPlace(m_connector->keyStoreName(), entry());
+    m_login->setPlace(m_connector->keyStoreName(), m_connector->usesKeychain(), entry());
     followChoice();
 }
 
