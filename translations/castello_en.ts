@@ -19931,10 +19931,6 @@ Runs after: %2</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>This computer cannot query the Image Factory, and a deploy needs its Talos image. Check the internet connection, or upload the image from a file.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>Your switch must carry VLAN %1 between the hosts; otherwise, change or remove the network “%2”.</source>
         <translation type="unfinished"></translation>
     </message>
@@ -19967,6 +19963,11 @@ Runs after: %2</source>
     </message>
     <message>
         <source>Tab indents. To leave the editor, press Escape, then Tab.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The Image Factory could not be queried: %1
+A deploy needs its Talos image. Restore the connection, or upload the image from a file.</source>
         <translation type="unfinished"></translation>
     </message>
 </context>

@@ -19941,10 +19941,6 @@ Viene eseguito dopo: %2</translation>
         <translation>Posizione dei tuoi segreti: %1.</translation>
     </message>
     <message>
-        <source>This computer cannot query the Image Factory, and a deploy needs its Talos image. Check the internet connection, or upload the image from a file.</source>
-        <translation>Questo computer non riesce a interrogare la Image Factory, e un deploy richiede la sua immagine di Talos. Controlla la connessione a Internet, oppure carica l&apos;immagine da un file.</translation>
-    </message>
-    <message>
         <source>Your switch must carry VLAN %1 between the hosts; otherwise, change or remove the network “%2”.</source>
         <translation>Il tuo switch deve trasportare la VLAN %1 tra gli host; altrimenti modifica o rimuovi la rete “%2”.</translation>
     </message>
@@ -19978,6 +19974,12 @@ Viene eseguito dopo: %2</translation>
     <message>
         <source>Tab indents. To leave the editor, press Escape, then Tab.</source>
         <translation>Tab indenta il testo. Per uscire dall&apos;editor premi Esc, poi Tab.</translation>
+    </message>
+    <message>
+        <source>The Image Factory could not be queried: %1
+A deploy needs its Talos image. Restore the connection, or upload the image from a file.</source>
+        <translation>Impossibile interrogare la Image Factory: %1
+Un deploy richiede la sua immagine di Talos. Ripristina la connessione, oppure carica l’immagine da un file.</translation>
     </message>
 </context>
 <context>

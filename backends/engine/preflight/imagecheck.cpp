@@ -22,6 +22,14 @@ Diagnostic imageFinding(const QString &summary, const QString &remedy)
 
 } // namespace
 
+QString imageFactoryFailure(const Castle &castle, const Error &error)
+{
+    // The error's own advice, to check the server, is of no use for a public service.
+    return error.code == ErrorCode::Unreachable && castle.sources.imageFactory.isEmpty()
+        ? Text::tr("this computer cannot reach factory.talos.dev")
+        : error.message;
+}
+
 Async<QList<Diagnostic>> checkImage(SitePointer site, Plan plan, std::stop_token stop)
 {
     QList<Diagnostic> findings;
@@ -34,14 +42,9 @@ Async<QList<Diagnostic>> checkImage(SitePointer site, Plan plan, std::stop_token
         co_return std::unexpected(versions.error());
     }
     if (!versions) {
-        // The error's own advice, to check the server, is of no use for a public service.
-        const bool isOffline = versions.error().code == ErrorCode::Unreachable
-            && site->castle.sources.imageFactory.isEmpty();
         findings.append(imageFinding(
             Text::tr("the Image Factory could not be queried for Talos %1: %2")
-                .arg(version,
-                    isOffline ? Text::tr("this computer cannot reach factory.talos.dev")
-                              : versions.error().message),
+                .arg(version, imageFactoryFailure(site->castle, versions.error())),
             Remedy(Text::tr("check this computer's internet connection; without one, set "
                             "sources.imageFactory to your own, or upload the image from a file"),
                 site->suggest(Suggestion::AddImage))

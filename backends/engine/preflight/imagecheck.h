@@ -10,6 +10,9 @@
 
 namespace castello {
 
+/// Why a query of the castle's Image Factory failed, translated.
+[[nodiscard]] QString imageFactoryFailure(const Castle &castle, const Error &error);
+
 /// Whether the Image Factory can be reached and builds the castle's version of Talos, when the plan
 /// fetches an image. Errors: Cancelled.
 [[nodiscard]] Async<QList<Diagnostic>> checkImage(

@@ -5,6 +5,7 @@
 #include "backends/engine/core/locate.h"
 #include "backends/engine/core/site.h"
 #include "backends/engine/preflight/addresscheck.h"
+#include "backends/engine/preflight/imagecheck.h"
 #include "backends/http/tcpprobe.h"
 #include "backends/opening/setup/gitchecks.h"
 #include "backends/opening/setup/keyentries.h"
@@ -79,9 +80,9 @@ Async<SetupCheck> checkImageFactory(ClusterPointer cluster, std::stop_token stop
     if (!versions) {
         const bool hasImage = !std::ranges::all_of(cluster->world.images, &QStringList::isEmpty);
         row.state = hasImage ? SetupState::Warning : SetupState::Failed;
-        row.text = Text::tr(
-            "This computer cannot query the Image Factory, and a deploy needs its Talos image. "
-            "Check the internet connection, or upload the image from a file.");
+        row.text = Text::tr("The Image Factory could not be queried: %1\nA deploy needs its Talos "
+                            "image. Restore the connection, or upload the image from a file.")
+                       .arg(imageFactoryFailure(cluster->castle, versions.error()));
         row.fixes = {SetupFix::CheckAgain, SetupFix::UploadImage};
     }
     co_return SetupCheck {SetupTopic::Image, {row}};
@@ -225,13 +226,15 @@ Async<SetupCheck> scanAddresses(ClusterPointer cluster, std::stop_token stop)
             Text::tr("No other device responds. Keep these addresses out of your DHCP range: %1.")
                 .arg(staticAddressesText(*cluster)),
             {SetupFix::CheckAgain}};
-        const bool hasVlan = std::ranges::any_of(
-            cluster->castle.networks, [](const Network &it) { return it.vlan.has_value(); });
+        const auto &networks = cluster->castle.networks;
+        const auto withVlan
+            = std::ranges::find_if(networks, [](const Network &it) { return it.vlan.has_value(); });
+        const bool hasVlan = withVlan != networks.cend();
         check.rows << SetupRow {{},
             hasVlan ? SetupState::Warning : SetupState::Ready, // the switch cannot be checked
             networksText(cluster->castle),
             {SetupFix::EditItem},
-            networkPath(cluster->castle.networks.keys().value(0))};
+            networkPath(hasVlan ? withVlan.key() : networks.keys().value(0))};
     }
     co_return check;
 }

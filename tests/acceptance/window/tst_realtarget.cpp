@@ -27,6 +27,8 @@
 #include <QTest>
 #include <QUrl>
 
+#include <atomic>
+
 namespace tst_realtarget {
 
 using namespace castello;
@@ -53,11 +55,15 @@ public:
         if (hasRouter && address.host == u"192.168.1.1") {
             address = {u"127.0.0.1"_s, m_router.serverPort()};
         }
+        if (address.port == blockedPort) {
+            address = {u"127.0.0.1"_s, 1};
+        }
         return address.host == u"127.0.0.1" ? m_direct.resolve(address, stop)
                                             : m_lab.resolve(address, stop);
     }
 
     bool hasRouter = false;
+    std::atomic<int> blockedPort = 0;
 
 private:
     QTcpServer m_router;
@@ -113,6 +119,18 @@ class TestRealTarget : public QObject
     void expect(const QString &topic, const QString &state)
     {
         m_user->waitForText(u"setupState."_s + topic, state);
+        waitForChecks();
+    }
+    void expectWithoutImageFactory(const QString &state)
+    {
+        m_routes->blockedPort = QUrl(m_lab.factoryUrl).port();
+        m_user->press(u"setupCheck"_s);
+        expect(u"image"_s, state);
+        CASTELLO_SAYS(m_user->see(u"setup.image.again"_s)->accessibleDescription(), u"127.0.0.1");
+        m_routes->blockedPort = 0;
+        fix(u"image.again"_s);
+        m_user->waitUntil(
+            u"the image step"_s, [&] { return !m_user->see(u"setup.image.again"_s); });
         waitForChecks();
     }
     void confirmAndWait(RunReport::Kind end)
@@ -218,7 +236,13 @@ private Q_SLOTS:
             u"192.168.1.150-192.168.1.153, 192.168.1.161-192.168.1.165, 192.168.1.240-");
         CASTELLO_SAYS(
             m_user->see(u"setup.addresses.edit"_s)->accessibleDescription(), u"must carry VLAN 20");
+        fix(u"addresses.edit"_s);
+        QCOMPARE(workspace().selection.current(), u"networks.storage"_s);
+        m_user->press(u"inspectCastle"_s);
+        m_user->press(u"openSetup"_s);
     }
+
+    void aDeployWithoutAnImageNeedsTheImageFactory() { expectWithoutImageFactory(u"Failed"_s); }
 
     void setsUpGit()
     {
@@ -271,6 +295,13 @@ private Q_SLOTS:
         confirmAndWait(RunReport::Kind::Deployed);
         QCOMPARE(workspace().access.place(), Place::Providers);
         QVERIFY(m_user->canvas()->isVisible());
+    }
+
+    void anUploadedImageMayReplaceTheImageFactory()
+    {
+        m_user->press(u"openSetup"_s);
+        expectWithoutImageFactory(u"with a warning"_s);
+        m_user->press(u"setupBack"_s);
     }
 
     void upgrades()
