@@ -6864,6 +6864,30 @@ Runs after: %2</source>
         <source>New or existing file</source>
         <translation type="unfinished"></translation>
     </message>
+    <message>
+        <source>Your domain</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Your domain replaces the example domain in these host names: %1. You create their DNS records yourself.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Use this domain</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Domain</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Your e-mail address, for Let’s Encrypt</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Set the domain</source>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
     <name>castello::SetupPage</name>
@@ -7073,6 +7097,10 @@ Runs after: %2</source>
     </message>
     <message>
         <source>The Image Factory builds the image from which the machines boot.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Enter your domain…</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -19946,6 +19974,15 @@ Runs after: %2</source>
         <source>The Image Factory responds.</source>
         <translation type="unfinished"></translation>
     </message>
+    <message>
+        <source>Enter a domain that you own, such as mydomain.net, without https:// or a path.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The Image Factory could not be queried: %1
+A deploy needs its Talos image. Restore the connection, or upload the image from a file.</source>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
     <name>castello::TextPanel</name>
@@ -19963,11 +20000,6 @@ Runs after: %2</source>
     </message>
     <message>
         <source>Tab indents. To leave the editor, press Escape, then Tab.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>The Image Factory could not be queried: %1
-A deploy needs its Talos image. Restore the connection, or upload the image from a file.</source>
         <translation type="unfinished"></translation>
     </message>
 </context>

@@ -6871,6 +6871,30 @@ Viene eseguito dopo: %2</translation>
         <source>New or existing file</source>
         <translation>File nuovo o esistente</translation>
     </message>
+    <message>
+        <source>Your domain</source>
+        <translation>Il tuo dominio</translation>
+    </message>
+    <message>
+        <source>Your domain replaces the example domain in these host names: %1. You create their DNS records yourself.</source>
+        <translation>Il tuo dominio sostituisce il dominio di esempio in questi nomi host: %1. I relativi record DNS vanno creati da te.</translation>
+    </message>
+    <message>
+        <source>Use this domain</source>
+        <translation>Usa questo dominio</translation>
+    </message>
+    <message>
+        <source>Domain</source>
+        <translation>Dominio</translation>
+    </message>
+    <message>
+        <source>Your e-mail address, for Let’s Encrypt</source>
+        <translation>Il tuo indirizzo e-mail, per Let’s Encrypt</translation>
+    </message>
+    <message>
+        <source>Set the domain</source>
+        <translation>Imposta il dominio</translation>
+    </message>
 </context>
 <context>
     <name>castello::SetupPage</name>
@@ -7081,6 +7105,10 @@ Viene eseguito dopo: %2</translation>
     <message>
         <source>The Image Factory builds the image from which the machines boot.</source>
         <translation>La Image Factory crea l&apos;immagine da cui si avviano le macchine.</translation>
+    </message>
+    <message>
+        <source>Enter your domain…</source>
+        <translation>Inserisci il tuo dominio…</translation>
     </message>
 </context>
 <context>
@@ -19956,6 +19984,16 @@ Viene eseguito dopo: %2</translation>
         <source>The Image Factory responds.</source>
         <translation>La Image Factory risponde.</translation>
     </message>
+    <message>
+        <source>Enter a domain that you own, such as mydomain.net, without https:// or a path.</source>
+        <translation>Inserisci un dominio di tua proprietà, come miodominio.net, senza https:// né percorso.</translation>
+    </message>
+    <message>
+        <source>The Image Factory could not be queried: %1
+A deploy needs its Talos image. Restore the connection, or upload the image from a file.</source>
+        <translation>Impossibile interrogare la Image Factory: %1
+Un deploy richiede la sua immagine di Talos. Ripristina la connessione, oppure carica l’immagine da un file.</translation>
+    </message>
 </context>
 <context>
     <name>castello::TextPanel</name>
@@ -19974,12 +20012,6 @@ Viene eseguito dopo: %2</translation>
     <message>
         <source>Tab indents. To leave the editor, press Escape, then Tab.</source>
         <translation>Tab indenta il testo. Per uscire dall&apos;editor premi Esc, poi Tab.</translation>
-    </message>
-    <message>
-        <source>The Image Factory could not be queried: %1
-A deploy needs its Talos image. Restore the connection, or upload the image from a file.</source>
-        <translation>Impossibile interrogare la Image Factory: %1
-Un deploy richiede la sua immagine di Talos. Ripristina la connessione, oppure carica l’immagine da un file.</translation>
     </message>
 </context>
 <context>

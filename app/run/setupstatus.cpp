@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/run/setupstatus.h"
 
+#include "model/edit/owndomain.h"
 #include "model/validate/obstacles.h"
 
 #include <QDir>
@@ -84,6 +85,9 @@ SetupCheck SetupStatus::checkCastleFile() const
                 nullptr,
                 int(examples)),
             {SetupFix::ShowProblems}};
+        if (!exampleHostsOf(m_session->castle()).isEmpty()) {
+            check.rows.last().fixes.prepend(SetupFix::EnterDomain);
+        }
     }
     return check;
 }

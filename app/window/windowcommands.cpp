@@ -232,17 +232,9 @@ void MainWindow::addSetupCommands()
         }
     });
     connect(m_workbench, &Workbench::fixWanted, fixes, &SetupFixes::apply);
-    // A saved castle stays saved, or every step of the checklist would reopen its first step.
-    connect(&m_workspace.session, &DocumentSession::modifiedChanged, this, [this](bool isModified) {
-        DocumentSession &session = m_workspace.session;
-        const QUndoStack *edits = session.undoStack();
-        // Not after Undo, a recovery, or a change of the file by another program.
-        const bool isNewEdit
-            = isModified && edits->cleanIndex() >= 0 && edits->index() > edits->cleanIndex();
-        if (isNewEdit && m_workbench->mode() == Workbench::Mode::Setup && !session.path().isEmpty()
-            && session.castle().id) {
-            QMetaObject::invokeMethod(
-                m_actions.action(u"file.save"_s), &QAction::trigger, Qt::QueuedConnection);
+    connect(&m_workspace.session, &DocumentSession::modifiedChanged, fixes, [this, fixes] {
+        if (m_workbench->mode() == Workbench::Mode::Setup) {
+            fixes->saveNewEdit();
         }
     });
     connect(fixes, &SetupFixes::connectWanted, this, [this](const QString &provider) {

@@ -14,6 +14,7 @@ target_sources(castello_model PRIVATE
     castlewriter.cpp
     newcastle.cpp
     operators.cpp
+    owndomain.cpp
     placing.cpp
     presets.cpp
     removing.cpp

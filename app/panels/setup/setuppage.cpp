@@ -99,6 +99,8 @@ std::pair<QString, QString> fixLook(SetupFix fix, bool isReady)
         return {u"save"_s, SetupPage::tr("Save")};
     case SetupFix::ShowProblems:
         return {u"problems"_s, SetupPage::tr("Show problems")};
+    case SetupFix::EnterDomain:
+        return {u"domain"_s, SetupPage::tr("Enter your domain…")};
     case SetupFix::UsePassphraseFile:
         return {u"file"_s, SetupPage::tr("Use an encrypted file…")};
     case SetupFix::Connect:

@@ -15,6 +15,7 @@
 #include "model/edit/castlechange.h"
 #include "model/edit/itempath.h"
 #include "model/edit/operators.h"
+#include "model/edit/owndomain.h"
 #include "model/generate/flux/imageupdates.h"
 
 #include <QClipboard>
@@ -24,6 +25,7 @@
 #include <QGuiApplication>
 #include <QLineEdit>
 #include <QRegularExpression>
+#include <QUndoStack>
 #include <QUrl>
 
 namespace castello {
@@ -78,6 +80,18 @@ void SetupFixes::checkAgain()
     Q_EMIT m_workspace->access.keysChanged();
 }
 
+void SetupFixes::saveNewEdit()
+{
+    DocumentSession &session = m_workspace->session;
+    const QUndoStack *edits = session.undoStack();
+    // Not after Undo, a recovery, or a change of the file by another program.
+    const bool isNewEdit = edits->cleanIndex() >= 0 && edits->index() > edits->cleanIndex();
+    if (session.isModified() && isNewEdit && !session.path().isEmpty() && session.castle().id) {
+        QMetaObject::invokeMethod(
+            m_actions->action(u"file.save"_s), &QAction::trigger, Qt::QueuedConnection);
+    }
+}
+
 void SetupFixes::apply(SetupFix fix, const QString &argument)
 {
     switch (fix) {
@@ -87,6 +101,9 @@ void SetupFixes::apply(SetupFix fix, const QString &argument)
         break;
     case SetupFix::ShowProblems:
         m_actions->action(u"go.problems"_s)->trigger();
+        break;
+    case SetupFix::EnterDomain:
+        askForDomain();
         break;
     case SetupFix::UsePassphraseFile:
         askForPassphraseFile();
@@ -212,6 +229,53 @@ void SetupFixes::addKey(const SiteRequest &site, const QString &file)
         });
 }
 
+QString SetupFixes::tryChange(const DocumentChange &edit, const QString &path)
+{
+    CastleDocument trial = m_workspace->session.document();
+    const auto tried = trial.change(edit);
+    const QList<Diagnostic> known = m_workspace->session.diagnostics();
+    for (const Diagnostic &finding : trial.diagnostics()) {
+        if (finding.severity == Severity::Error
+            && (finding.subject.startsWith(path)
+                || !std::ranges::contains(known, finding.summary, &Diagnostic::summary))) {
+            return finding.summary + u'\n' + finding.detail;
+        }
+    }
+    if (tried && !edit.edits.isEmpty()) {
+        m_workspace->session.change(edit);
+    }
+    return tried.error_or(Error()).message;
+}
+
+void SetupFixes::askForDomain()
+{
+    const Castle before = m_workspace->session.castle();
+    auto *dialog = new FormDialog(m_parent,
+        u"domainDialog"_s,
+        tr("Your domain"),
+        tr("Your domain replaces the example domain in these host names: %1. You create their "
+           "DNS records yourself.")
+            .arg(exampleHostsOf(before).join(u", ")),
+        tr("Use this domain"));
+    QLineEdit *domain = dialog->addField(u"ownDomain"_s, tr("Domain"));
+    domain->setPlaceholderText(u"mydomain.net"_s);
+    const QLineEdit *email = hasExampleEmail(before)
+        ? dialog->addField(u"ownEmail"_s, tr("Your e-mail address, for Let’s Encrypt"))
+        : nullptr;
+    dialog->setCheck([=, this] {
+        auto after = withOwnDomain(before, domain->text());
+        if (!after) {
+            return after.error().message;
+        }
+        if (email != nullptr && !email->text().trimmed().isEmpty()) {
+            after->components.certManager->email = email->text().trimmed();
+        }
+        return tryChange(
+            changeBetween(tr("Set the domain"), before, *after), u"components.certManager.email"_s);
+    });
+    dialog->open();
+}
+
 void SetupFixes::editRepository(const QString &key)
 {
     Castle before = m_workspace->session.castle();
@@ -236,21 +300,8 @@ void SetupFixes::editRepository(const QString &key)
         if (repository.remote.startsWith(u"https://") && repository.credentials.isEmpty()) {
             repository.credentials = u"git"_s;
         }
-        const DocumentChange edit = changeBetween(tr("Change the repository"), before, after);
-        CastleDocument trial = m_workspace->session.document();
-        const auto tried = trial.change(edit);
-        const QList<Diagnostic> known = m_workspace->session.diagnostics();
-        for (const Diagnostic &finding : trial.diagnostics()) {
-            if (finding.severity == Severity::Error
-                && (finding.subject.startsWith(u"gitops."_s + key)
-                    || !std::ranges::contains(known, finding.summary, &Diagnostic::summary))) {
-                return finding.summary + u'\n' + finding.detail;
-            }
-        }
-        if (tried && !edit.edits.isEmpty()) {
-            m_workspace->session.change(edit);
-        }
-        return tried.error_or(Error()).message;
+        return tryChange(
+            changeBetween(tr("Change the repository"), before, after), u"gitops."_s + key);
     });
     connect(dialog, &QDialog::accepted, this, &SetupFixes::checkAgain);
     dialog->open();

@@ -17,6 +17,8 @@ public:
     explicit SetupFixes(const Context &context);
 
     void apply(SetupFix fix, const QString &argument);
+    /// Saves the first edit of a saved castle, or every step would reopen the checklist's first.
+    void saveNewEdit();
 
 Q_SIGNALS:
     void connectWanted(const QString &provider);
@@ -25,6 +27,10 @@ Q_SIGNALS:
 private:
     void applyAtSite(SetupFix fix, const QString &argument, const SiteRequest &site);
     void askForPassphraseFile();
+    void askForDomain();
+    /// Edits the castle, unless that leaves an error at `path` or adds one elsewhere. Returns the
+    /// reason for a refusal.
+    [[nodiscard]] QString tryChange(const DocumentChange &edit, const QString &path);
     void addOperator(const QString &recipient);
     void addKey(const SiteRequest &site, const QString &file);
     void editRepository(const QString &key);

@@ -90,6 +90,29 @@ private Q_SLOTS:
         QCOMPARE(workbench()->mode(), Workbench::Mode::Design);
     }
 
+    void oneDomainReplacesEveryExampleHostInOneEdit()
+    {
+        DocumentSession &session = workspace().session;
+        const QByteArray before = session.text();
+        workspace().access.setPlace(Place::Providers);
+        workbench()->setMode(Workbench::Mode::Setup);
+        QTRY_VERIFY(find("setup.file.domain"));
+        find<QPushButton>("setup.file.domain")->click();
+        find<QLineEdit>("ownDomain")->setText(u"tazlab.net"_s);
+        find<QLineEdit>("ownEmail")->setText(u"me"_s);
+        find<QPushButton>("formAccept")->click();
+        CASTELLO_SAYS(find<QLabel>("formError")->text(), u"not an e-mail address");
+        QCOMPARE(session.text(), before);
+        find<QLineEdit>("ownEmail")->setText(u"me@tazlab.net"_s);
+        find<QPushButton>("formAccept")->click();
+        QCOMPARE(session.text(),
+            QByteArray(before)
+                .replace("you@example", "me@example")
+                .replace("example.org", "tazlab.net"));
+        session.undoStack()->undo();
+        QCOMPARE(session.text(), before);
+    }
+
     void enterOnAProblemFocusesItsField()
     {
         set(u"apps.blog.host"_s, u"not a host"_s);
