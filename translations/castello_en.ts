@@ -7125,13 +7125,6 @@ Runs after: %2</source>
             <numerusform>The castle has %n errors.</numerusform>
         </translation>
     </message>
-    <message numerus="yes">
-        <source>The castle still has %n example value(s), such as a host name or an e-mail address.</source>
-        <translation>
-            <numerusform>The castle still has %n example value, such as a host name or an e-mail address.</numerusform>
-            <numerusform>The castle still has %n example values, such as host names or e-mail addresses.</numerusform>
-        </translation>
-    </message>
     <message>
         <source>The checks start when the castle is saved.</source>
         <translation type="unfinished"></translation>
@@ -7139,6 +7132,29 @@ Runs after: %2</source>
     <message>
         <source>%1 of %2 ready</source>
         <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>application image</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>backup target</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>e-mail address</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>host name</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>The castle still has %n example value(s): %1.</source>
+        <translation>
+            <numerusform>The castle still has %n example value: %1.</numerusform>
+            <numerusform>The castle still has %n example values: %1.</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -7377,6 +7393,10 @@ Runs after: %2</source>
     </message>
     <message>
         <source>Try a failure</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>0 design problems</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -19981,6 +20001,10 @@ Runs after: %2</source>
     <message>
         <source>The Image Factory could not be queried: %1
 A deploy needs its Talos image. Restore the connection, or upload the image from a file.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Longhorn does not use that network.</source>
         <translation type="unfinished"></translation>
     </message>
 </context>

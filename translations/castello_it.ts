@@ -7132,13 +7132,6 @@ Viene eseguito dopo: %2</translation>
             <numerusform>Il castello ha %n errori.</numerusform>
         </translation>
     </message>
-    <message numerus="yes">
-        <source>The castle still has %n example value(s), such as a host name or an e-mail address.</source>
-        <translation>
-            <numerusform>Il castello ha ancora %n valore di esempio, come un nome host o un indirizzo e-mail.</numerusform>
-            <numerusform>Il castello ha ancora %n valori di esempio, come nomi host o indirizzi e-mail.</numerusform>
-        </translation>
-    </message>
     <message>
         <source>The checks start when the castle is saved.</source>
         <translation>Le verifiche iniziano quando il castello è salvato.</translation>
@@ -7146,6 +7139,29 @@ Viene eseguito dopo: %2</translation>
     <message>
         <source>%1 of %2 ready</source>
         <translation>pronti: %1 su %2</translation>
+    </message>
+    <message>
+        <source>application image</source>
+        <translation>immagine dell&apos;applicazione</translation>
+    </message>
+    <message>
+        <source>backup target</source>
+        <translation>destinazione dei backup</translation>
+    </message>
+    <message>
+        <source>e-mail address</source>
+        <translation>indirizzo e-mail</translation>
+    </message>
+    <message>
+        <source>host name</source>
+        <translation>nome host</translation>
+    </message>
+    <message numerus="yes">
+        <source>The castle still has %n example value(s): %1.</source>
+        <translation>
+            <numerusform>Il castello ha ancora %n valore di esempio: %1.</numerusform>
+            <numerusform>Il castello ha ancora %n valori di esempio: %1.</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -7385,6 +7401,10 @@ Viene eseguito dopo: %2</translation>
     <message>
         <source>Try a failure</source>
         <translation>Prova un guasto</translation>
+    </message>
+    <message>
+        <source>0 design problems</source>
+        <translation>0 problemi di progetto</translation>
     </message>
 </context>
 <context>
@@ -19993,6 +20013,10 @@ Viene eseguito dopo: %2</translation>
 A deploy needs its Talos image. Restore the connection, or upload the image from a file.</source>
         <translation>Impossibile interrogare la Image Factory: %1
 Un deploy richiede la sua immagine di Talos. Ripristina la connessione, oppure carica l’immagine da un file.</translation>
+    </message>
+    <message>
+        <source>Longhorn does not use that network.</source>
+        <translation>Longhorn non usa quella rete.</translation>
     </message>
 </context>
 <context>

@@ -9,6 +9,28 @@
 
 namespace castello {
 
+using namespace Qt::StringLiterals;
+
+namespace {
+
+QString kindsOfExamples(const QList<Diagnostic> &examples)
+{
+    const QMap<QString, QString> kindOfRule {
+        {u"app-image"_s, SetupStatus::tr("application image")},
+        {u"backups-example"_s, SetupStatus::tr("backup target")},
+        {u"certificate-email"_s, SetupStatus::tr("e-mail address")},
+        {u"certificate-host"_s, SetupStatus::tr("host name")},
+    };
+    QStringList kinds;
+    for (const Diagnostic &example : examples) {
+        kinds << kindOfRule.value(example.rule, example.subject);
+    }
+    kinds.removeDuplicates();
+    return kinds.join(u", ");
+}
+
+} // namespace
+
 SetupStatus::SetupStatus(DocumentSession *session, RunController *run, QObject *parent)
     : QObject(parent)
     , m_session(session)
@@ -76,14 +98,13 @@ SetupCheck SetupStatus::checkCastleFile() const
             tr("The castle has %n error(s).", nullptr, errors),
             {SetupFix::ShowProblems}};
     }
-    if (const auto examples
-        = std::ranges::count_if(m_session->diagnostics(), &Diagnostic::isPlaceholder)) {
+    QList<Diagnostic> examples = m_session->diagnostics();
+    examples.removeIf([](const Diagnostic &it) { return !it.isPlaceholder; });
+    if (!examples.isEmpty()) {
         check.rows << SetupRow {{},
             SetupState::Warning,
-            tr("The castle still has %n example value(s), such as a host name or an e-mail "
-               "address.",
-                nullptr,
-                int(examples)),
+            tr("The castle still has %n example value(s): %1.", nullptr, int(examples.size()))
+                .arg(kindsOfExamples(examples)),
             {SetupFix::ShowProblems}};
         if (!exampleHostsOf(m_session->castle()).isEmpty()) {
             check.rows.last().fixes.prepend(SetupFix::EnterDomain);

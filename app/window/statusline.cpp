@@ -207,7 +207,8 @@ void StatusLine::showProblems()
     const QList<Diagnostic> problems = m_workspace->problems();
     const int count = int(problems.size());
     const bool isWrong = hasErrors(problems);
-    m_problems->setText(tr("%n problem(s)", nullptr, count));
+    // A plain “0 problems” would contradict a failure that the health shows in the same line.
+    m_problems->setText(count == 0 ? tr("0 design problems") : tr("%n problem(s)", nullptr, count));
     m_problems->setIcon(count == 0 ? QIcon()
                                    : icon(isWrong ? u"error"_s : u"warning"_s,
                                          isWrong ? IconTint::Error : IconTint::Warning));

@@ -47,10 +47,13 @@ SidebarRail::SidebarRail(SetupStatus *setup, QAction *openSetup)
     QToolButton *checklist = addButton(u"setup"_s, icon(u"checklist"_s, IconTint::Accent), {});
     connect(checklist, &QToolButton::clicked, openSetup, &QAction::trigger);
     const auto showProgress = [setup, checklist] {
-        checklist->setText(setup->isChecked() ? tr("%1 of %2", "steps that are ready")
-                                                    .arg(setup->readyCount())
-                                                    .arg(setup->stepCount())
-                                              : tr("Set up"));
+        QStringList lines {tr("Set up")};
+        if (setup->isChecked()) {
+            lines << tr("%1 of %2", "steps that are ready")
+                         .arg(setup->readyCount())
+                         .arg(setup->stepCount());
+        }
+        checklist->setText(lines.join(u'\n'));
         checklist->setToolTip(setup->title());
         checklist->setAccessibleDescription(setup->title());
     };

@@ -185,6 +185,10 @@ QString networksText(const Castle &castle)
                               "or remove the network “%2”.")
                          .arg(*network.vlan)
                          .arg(key);
+            const auto &longhorn = castle.components.longhorn;
+            if (longhorn && longhorn->network != key && !network.gateway) {
+                hints << Text::tr("Longhorn does not use that network.");
+            }
         }
         networks << u"%1 (%2)"_s.arg(key, facts.join(u", "));
     }

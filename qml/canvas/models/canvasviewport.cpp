@@ -109,6 +109,9 @@ void CanvasViewport::turnWheel(
 
 void CanvasViewport::reveal(const QRectF &scene)
 {
+    if (m_isFitted && visibleArea().contains(scene)) {
+        return; // a pan into the margins would stop the view from following its size
+    }
     const QRectF area(toView(scene.topLeft()), scene.size() * m_zoom);
     panBy({distanceInto(area.left(), area.right(), kMargin, m_size.width() - kMargin),
         distanceInto(area.top(), area.bottom(), kMargin, m_size.height() - kMargin)});

@@ -236,6 +236,8 @@ private Q_SLOTS:
             u"192.168.1.150-192.168.1.153, 192.168.1.161-192.168.1.165, 192.168.1.240-");
         CASTELLO_SAYS(
             m_user->see(u"setup.addresses.edit"_s)->accessibleDescription(), u"must carry VLAN 20");
+        CASTELLO_SAYS(m_user->see(u"setup.addresses.edit"_s)->accessibleDescription(),
+            u"Longhorn does not use that network");
         fix(u"addresses.edit"_s);
         QCOMPARE(workspace().selection.current(), u"networks.storage"_s);
         m_user->press(u"inspectCastle"_s);

@@ -109,6 +109,9 @@ private Q_SLOTS:
             QByteArray(before)
                 .replace("you@example", "me@example")
                 .replace("example.org", "tazlab.net"));
+        QTRY_VERIFY(!find("setup.file.domain"));
+        CASTELLO_SAYS(find("setup.file.problems")->accessibleDescription(),
+            u": backup target, application image.");
         session.undoStack()->undo();
         QCOMPARE(session.text(), before);
     }

@@ -60,6 +60,7 @@ private Q_SLOTS:
     void nothingFittedLiesBelowTheZoomBar();
     void anotherMachineMovesNothing();
     void revealsWhatIsOutOfView();
+    void aFittedViewStaysFittedWhenItRevealsAnItemAtItsEdge();
     void linesFollowADrag();
     void tellsAboutWhatIsUnderThePointer();
 };
@@ -301,6 +302,15 @@ void TestCanvasViewModel::revealsWhatIsOutOfView()
     const QPointF pan = canvas.model.viewport()->pan();
     canvas.selection.reveal(kFlux); // is in view: nothing jumps
     QCOMPARE(canvas.model.viewport()->pan(), pan);
+}
+
+void TestCanvasViewModel::aFittedViewStaysFittedWhenItRevealsAnItemAtItsEdge()
+{
+    CanvasViewport viewport;
+    viewport.setSize({1000, 400});
+    viewport.fit({0, 0, 1000, 1000});
+    viewport.reveal({0, 980, 1000, 20});
+    QVERIFY(viewport.isFitted());
 }
 
 void TestCanvasViewModel::linesFollowADrag()
