@@ -78,6 +78,12 @@ add_subdirectory(window)
 target_link_libraries(castello_window
     PUBLIC castello_canvas castello_canvasplugin castello_workspace castello_theme castello_app Qt6::Widgets
     PRIVATE castello_archive Qt6::QuickWidgets Qt6::Concurrent KF6::SyntaxHighlighting)
+if(CASTELLO_HAS_MOLD)
+    # At every start, the loader searches the libraries for each symbol in the order of the link line.
+    # These define the most symbols, but CMake would put them behind the libraries that use them.
+    target_link_options(castello_window INTERFACE
+        $<TARGET_FILE:Qt6::Core> $<TARGET_FILE:Qt6::Gui> $<TARGET_FILE:Qt6::Widgets>)
+endif()
 if(UNIX AND NOT APPLE)
     find_package(Qt6 REQUIRED COMPONENTS DBus)
     target_link_libraries(castello_window PRIVATE Qt6::DBus)

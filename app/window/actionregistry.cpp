@@ -34,9 +34,11 @@ void composeToolTip(QAction *action)
 
 void setReason(QAction *action, const char *kind, const QString &reason)
 {
-    action->setProperty(kind, reason);
+    if (action->property(kind).toString() != reason) {
+        action->setProperty(kind, reason);
+        composeToolTip(action);
+    }
     action->setEnabled(obstacle(action).isEmpty());
-    composeToolTip(action);
 }
 
 } // namespace

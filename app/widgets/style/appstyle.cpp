@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/widgets/style/appstyle.h"
 
+#include "app/widgets/style/icons.h"
 #include "qml/diagram/drawing/diagramcolors.h"
 #include "qml/theme/theme.h"
 
@@ -71,6 +72,15 @@ public:
         default:
             return QProxyStyle::pixelMetric(metric, option, widget);
         }
+    }
+
+    /// Every menu bar asks for this icon, and Qt's own would load all image format plugins.
+    QIcon standardIcon(
+        StandardPixmap name, const QStyleOption *option, const QWidget *widget) const override
+    {
+        return name == SP_ToolBarHorizontalExtensionButton
+            ? icon(u"more"_s)
+            : QProxyStyle::standardIcon(name, option, widget);
     }
 
     int styleHint(StyleHint hint,
