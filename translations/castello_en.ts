@@ -788,11 +788,11 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
 <context>
     <name>castello::DeployOutlook</name>
     <message>
-        <source>Check the impact</source>
+        <source>What Deploy will do</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>What Deploy will do</source>
+        <source>Check the &amp;impact</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -5074,10 +5074,6 @@ Click to add it, or drag it onto the canvas.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>No problems: this castle can be planned and deployed.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>Applies all quick fixes, as one step that can be undone</source>
         <translation type="unfinished"></translation>
     </message>
@@ -5099,6 +5095,10 @@ Click to add it, or drag it onto the canvas.</source>
     </message>
     <message>
         <source>Talos images…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The design has no problems.</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -19686,10 +19686,6 @@ Runs after: %2</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>The Hugo site of %1 has a Git repository of its own; “hugo new site” starts one. Write the build files into your copy of it, and push to %2.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>Access token that can push to %1</source>
         <translation type="unfinished"></translation>
     </message>
@@ -20005,6 +20001,23 @@ A deploy needs its Talos image. Restore the connection, or upload the image from
     </message>
     <message>
         <source>Longhorn does not use that network.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>On a plain SSH server, add it to the authorized_keys file of an account that is limited to this repository.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>In the last test, the server denied access with this key.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The image of %1 is built from a separate Git repository that holds your Hugo site (“hugo new site” starts one). Write a Containerfile and a build workflow into your copy of it, then push to %2. Skip this if you already did.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>impact,check the impact,reboots</source>
+        <comment>search words</comment>
         <translation type="unfinished"></translation>
     </message>
 </context>

@@ -790,12 +790,12 @@ Non invia a nessuno informazioni su di te. Licenza: Apache 2.0.</translation>
 <context>
     <name>castello::DeployOutlook</name>
     <message>
-        <source>Check the impact</source>
-        <translation>Controlla l&apos;impatto</translation>
-    </message>
-    <message>
         <source>What Deploy will do</source>
         <translation>Che cosa farà il deploy</translation>
+    </message>
+    <message>
+        <source>Check the &amp;impact</source>
+        <translation>Controlla l&apos;&amp;impatto</translation>
     </message>
 </context>
 <context>
@@ -5080,10 +5080,6 @@ Fai clic per aggiungerlo, o trascinalo sul canvas.</translation>
         <translation>&amp;Copia</translation>
     </message>
     <message>
-        <source>No problems: this castle can be planned and deployed.</source>
-        <translation>Nessun problema: per questo castello si possono eseguire piano e deploy.</translation>
-    </message>
-    <message>
         <source>Applies all quick fixes, as one step that can be undone</source>
         <translation>Applica tutte le correzioni rapide, in un solo passo annullabile</translation>
     </message>
@@ -5106,6 +5102,10 @@ Fai clic per aggiungerlo, o trascinalo sul canvas.</translation>
     <message>
         <source>Talos images…</source>
         <translation>Immagini Talos…</translation>
+    </message>
+    <message>
+        <source>The design has no problems.</source>
+        <translation>Il progetto non ha problemi.</translation>
     </message>
 </context>
 <context>
@@ -19696,10 +19696,6 @@ Viene eseguito dopo: %2</translation>
         <translation>%1: prova la connessione per inviare il token a questo server.</translation>
     </message>
     <message>
-        <source>The Hugo site of %1 has a Git repository of its own; “hugo new site” starts one. Write the build files into your copy of it, and push to %2.</source>
-        <translation>Il sito Hugo di %1 ha un proprio repository Git; “hugo new site” ne crea uno. Scrivi i file di build nella tua copia ed esegui il push su %2.</translation>
-    </message>
-    <message>
         <source>Access token that can push to %1</source>
         <translation>Token di accesso con permesso di push su %1</translation>
     </message>
@@ -20017,6 +20013,23 @@ Un deploy richiede la sua immagine di Talos. Ripristina la connessione, oppure c
     <message>
         <source>Longhorn does not use that network.</source>
         <translation>Longhorn non usa quella rete.</translation>
+    </message>
+    <message>
+        <source>On a plain SSH server, add it to the authorized_keys file of an account that is limited to this repository.</source>
+        <translation>Su un semplice server SSH, aggiungila al file authorized_keys di un account limitato a questo repository.</translation>
+    </message>
+    <message>
+        <source>In the last test, the server denied access with this key.</source>
+        <translation>Nell&apos;ultima prova, il server ha negato l&apos;accesso con questa chiave.</translation>
+    </message>
+    <message>
+        <source>The image of %1 is built from a separate Git repository that holds your Hugo site (“hugo new site” starts one). Write a Containerfile and a build workflow into your copy of it, then push to %2. Skip this if you already did.</source>
+        <translation>L&apos;immagine di %1 viene creata da un repository Git separato che contiene il tuo sito Hugo (“hugo new site” ne crea uno). Scrivi un Containerfile e un workflow di build nella tua copia, poi esegui il push su %2. Salta questo passo se lo hai già fatto.</translation>
+    </message>
+    <message>
+        <source>impact,check the impact,reboots</source>
+        <comment>search words</comment>
+        <translation>impatto,controlla l&apos;impatto,riavvii,impact</translation>
     </message>
 </context>
 <context>

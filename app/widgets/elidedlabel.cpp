@@ -21,7 +21,7 @@ QSize ElidedLabel::minimumSizeHint() const
 void ElidedLabel::paintEvent(QPaintEvent *)
 {
     QPainter painter(this);
-    const QRect room = contentsRect();
+    const QRect room = contentsRect().adjusted(margin(), margin(), -margin(), -margin());
     style()->drawItemText(&painter,
         room,
         int(QStyle::visualAlignment(layoutDirection(), alignment())) | Qt::TextSingleLine,

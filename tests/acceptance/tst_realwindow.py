@@ -66,7 +66,7 @@ class RealWindow(unittest.TestCase):
     def test_4_mends_what_is_missing(self):
         self.screen.press("F7")
         self.screen.click("Fix all")
-        self.screen.find("No problems: this castle can be planned and deployed.", "label")
+        self.screen.find("The design has no problems.", "label")
 
     def test_5_previews_a_machine(self):
         self.screen.click("Zoom to fit the whole diagram")  # the Problems panel has covered the workers

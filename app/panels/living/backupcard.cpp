@@ -26,6 +26,8 @@ QWidget *newBackupCard(Workspace *workspace, QAction *backUp, QAction *restore)
     note->setObjectName(u"backupNote"_s);
     QPushButton *now = newButton(u"backUpNow"_s, backUp);
     now->setText(Text::tr("Back up now"));
+    // The button is disabled during the backup, so Qt would move the focus to another panel.
+    QObject::connect(now, &QPushButton::clicked, age, qOverload<>(&QWidget::setFocus));
     QFrame *card = newFrame(u"tile"_s,
         newColumn({newRow({mark, {age, 1}}),
                       note,

@@ -44,16 +44,18 @@ SidebarRail::SidebarRail(SetupStatus *setup, QAction *openSetup)
     connect(outline, &QToolButton::clicked, this, &SidebarRail::outlineWanted);
 
     column->addStretch(1);
-    QToolButton *checklist = addButton(u"setup"_s, icon(u"checklist"_s, IconTint::Accent), {});
+    QToolButton *checklist
+        = addButton(u"setup"_s, icon(u"checklist"_s, IconTint::Accent), tr("Set up"));
     connect(checklist, &QToolButton::clicked, openSetup, &QAction::trigger);
     const auto showProgress = [setup, checklist] {
-        QStringList lines {tr("Set up")};
         if (setup->isChecked()) {
-            lines << tr("%1 of %2", "steps that are ready")
-                         .arg(setup->readyCount())
-                         .arg(setup->stepCount());
+            checklist->setText(tr("Set up") + u'\n'
+                + tr("%1 of %2", "steps that are ready")
+                    .arg(setup->readyCount())
+                    .arg(setup->stepCount()));
+        } else if (setup->lastProgress().isEmpty()) { // after an edit, the last count stays
+            checklist->setText(tr("Set up"));
         }
-        checklist->setText(lines.join(u'\n'));
         checklist->setToolTip(setup->title());
         checklist->setAccessibleDescription(setup->title());
     };

@@ -18,7 +18,7 @@ using namespace Qt::StringLiterals;
 DeployOutlook::DeployOutlook(Workspace *workspace)
     : m_workspace(workspace)
     , m_lines(newColumn({}, 4))
-    , m_plan(newButton(u"planButton"_s, tr("Check the impact")))
+    , m_plan(newButton(u"planButton"_s, tr("Check the &impact")))
 {
     setObjectName(u"deployOutlook"_s);
     QFrame *card = newFrame(u"tile"_s,
@@ -26,7 +26,9 @@ DeployOutlook::DeployOutlook(Workspace *workspace)
             6,
             {12, 10, 12, 10}));
     setLayout(newColumn({card}, 0, {12, 8, 12, 12}));
-    connect(m_plan, &QPushButton::clicked, this, [workspace] {
+    card->setAccessibleName(tr("What Deploy will do"));
+    connect(m_plan, &QPushButton::clicked, this, [workspace, card] {
+        card->setFocus(); // the answer replaces the button
         workspace->run.makePlan(Plan::Purpose::Deploy);
     });
     connect(&workspace->session, &DocumentSession::documentChanged, this, &DeployOutlook::refresh);

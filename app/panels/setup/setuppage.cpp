@@ -210,6 +210,9 @@ void SetupPage::focusNextStep()
         m_again->setFocus();
         m_isFocusParked = true;
         m_shown.clear();
+        if (!m_status->checks().first().isReady()) { // such as after an edit in another mode
+            m_currentTopic = SetupTopic::CastleFile;
+        }
         refresh();
     }
 }

@@ -107,6 +107,8 @@ QStringList searchWordsOf(const QString &id)
         words = Text::tr("upgrade,update", "search words");
     } else if (id == u"mode.code") {
         words = Text::tr("changed,changed files,changes,diff,yaml,generated", "search words");
+    } else if (id == u"run.plan") {
+        words = Text::tr("impact,check the impact,reboots", "search words");
     } else if (id == u"edit.delete") {
         words = Text::tr("remove", "search words");
     } else if (id == u"go.drills") {

@@ -96,10 +96,14 @@ Async<SetupRow> deployKeyRow(SitePointer site, std::stop_token stop)
         row.text = (writes ? Text::tr("Add the public key to %1 as a deploy key with write access.")
                            : Text::tr("Add the public key to %1 as a read-only deploy key."))
                        .arg(remote.url);
-        if (access.error().code != ErrorCode::PermissionDenied) {
-            row.text += u' '
-                + Text::tr("The test of the deploy key failed: %1").arg(access.error().toString());
-        }
+        row.text += u' '
+            + Text::tr("On a plain SSH server, add it to the authorized_keys file of an account "
+                       "that is limited to this repository.")
+            + u'\n'
+            + (access.error().code == ErrorCode::PermissionDenied
+                    ? Text::tr("In the last test, the server denied access with this key.")
+                    : Text::tr("The test of the deploy key failed: %1")
+                          .arg(access.error().toString()));
     }
     co_return row;
 }

@@ -23,8 +23,10 @@ SetupCheck publishingSteps(const Castle &castle)
         }
         check.rows << SetupRow {Text::tr("Website files"),
             SetupState::Unchecked,
-            Text::tr("The Hugo site of %1 has a Git repository of its own; “hugo new site” starts "
-                     "one. Write the build files into your copy of it, and push to %2.")
+            Text::tr(
+                "The image of %1 is built from a separate Git repository that holds your Hugo "
+                "site (“hugo new site” starts one). Write a Containerfile and a build workflow "
+                "into your copy of it, then push to %2. Skip this if you already did.")
                 .arg(name, app.follow),
             {SetupFix::WriteSiteFiles},
             name};

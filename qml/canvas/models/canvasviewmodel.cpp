@@ -289,10 +289,19 @@ void CanvasViewModel::update()
     }
     const Castle &castle = m_session->castle();
     m_pendingSummary = summaryOf(pendingEdits(castle, *m_live));
+    const Scene before = scene();
     show(buildScene(
         {castle, m_session->layout(), *m_live, m_session->diagnostics() + m_live->findings()}));
     if (isFirstPicture) {
         zoomToFit();
+    }
+    // Undo and edits of the text can remove a selected item.
+    QStringList selected = m_selection->paths();
+    const auto isRemoved = [this, &before](const QString &path) {
+        return before.find(path) != nullptr && m_items.find(path) == nullptr;
+    };
+    if (selected.removeIf(isRemoved) > 0) {
+        m_selection->set(selected);
     }
     Q_EMIT sceneChanged();
     Q_EMIT statesChanged();

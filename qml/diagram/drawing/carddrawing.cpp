@@ -144,7 +144,7 @@ void ItemDrawer::drawPills(const CanvasItem &item)
     }
 }
 
-/// From afar only the bar remains, or the symptom of a machine in trouble.
+/// From afar only the bar and its name remain, or the symptom of a machine in trouble.
 void ItemDrawer::drawDisk(const CanvasItem &item)
 {
     const QRectF line(
@@ -159,6 +159,11 @@ void ItemDrawer::drawDisk(const CanvasItem &item)
     drawDetail(line, fits ? label : Text::tr("Disk"), m_colors.palette.textMuted);
     drawDetail(line, item.footer, m_colors.ink(Hue::Teal), Qt::AlignRight);
     QRectF bar(line.left(), line.bottom() + (m_isDetailed ? 2 : -6), line.width(), 5);
+    if (!m_isDetailed) {
+        const QString name = Text::tr("Disk");
+        drawIfReadable(line.adjusted(0, 2, 0, 8), name, m_colors.palette.textMuted);
+        bar.setLeft(bar.left() + textWidth(name, readableDetail()) + 8);
+    }
     m_surface.box(bar, 2.5, m_colors.border);
     if (item.diskPercent) {
         bar.setWidth(std::max(bar.height(), bar.width() * *item.diskPercent / 100));

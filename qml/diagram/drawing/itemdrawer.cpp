@@ -337,7 +337,11 @@ void ItemDrawer::drawSigns(const CanvasItem &item)
     if (m_options.selected.contains(item.path)) {
         const double width = atLeast(2, 2) * (item.path == m_options.current ? 1.25 : 0.75);
         const double gap = width + 1;
-        m_surface.box(item.area.adjusted(-gap, -gap, gap, gap),
+        QRectF area = item.area;
+        if (item.shape == Shape::Network) { // around the line and its name, clear of the next name
+            area = {area.left(), area.center().y() - 24, area.width(), 26};
+        }
+        m_surface.box(area.adjusted(-gap, -gap, gap, gap),
             kCardRadius + gap,
             {},
             {m_colors.palette.accent, width});

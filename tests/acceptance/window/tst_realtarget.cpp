@@ -1,5 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Castello developers
 // SPDX-License-Identifier: Apache-2.0
+#include "app/panels/palette/sidebarrail.h"
 #include "app/run/setupstatus.h"
 #include "backends/async/clock.h"
 #include "backends/lab/client/labaddressmap.h"
@@ -12,6 +13,7 @@
 #include "tests/support/gitserver.h"
 #include "tests/support/says.h"
 
+#include <QAction>
 #include <QByteArrayList>
 #include <QClipboard>
 #include <QDateTime>
@@ -25,6 +27,7 @@
 #include <QQuickWidget>
 #include <QTcpServer>
 #include <QTest>
+#include <QToolButton>
 #include <QUrl>
 
 #include <atomic>
@@ -272,6 +275,8 @@ private Q_SLOTS:
         fix(u"deployKey.create"_s);
         fix(u"deployKey.copy"_s);
         expect(u"deployKey"_s, u"To do"_s); // although the server accepts the user's own key
+        CASTELLO_SAYS(m_user->see(u"setup.deployKey.again"_s)->accessibleDescription(),
+            u"the server denied access");
         QVERIFY(m_git.allow(QGuiApplication::clipboard()->text().toUtf8()));
         fix(u"deployKey.again"_s);
         expect(u"deployKey"_s, u"Ready"_s);
@@ -308,9 +313,13 @@ private Q_SLOTS:
 
     void upgrades()
     {
+        QAction openSetup;
+        const SidebarRail rail(
+            m_user->window().findChild<Workbench *>()->setupStatus(), &openSetup);
         m_user->fill(u"field.talos"_s, u"v1.14.0"_s);
         m_user->key(Qt::Key_S, Qt::ControlModifier);
         m_user->waitForText(u"setupSummary"_s, u"Last check: 9 of 9 ready"_s);
+        CASTELLO_SAYS(rail.findChild<QToolButton *>(u"rail.setup"_s)->text(), u"9 of 9");
         m_user->press(u"deployButton"_s);
         m_user->waitForText(u"impact.reboots"_s, u"8 node"_s);
         confirmAndWait(RunReport::Kind::Deployed);
@@ -324,6 +333,7 @@ private Q_SLOTS:
     {
         m_user->press(u"mode.operate"_s);
         m_user->press(u"backUpNow"_s);
+        QCOMPARE(m_user->window().focusWidget()->objectName(), u"backupAge"_s);
         m_user->waitForText(u"maintenanceMessage"_s, u"Backed up 1 of 1"_s);
         m_user->waitForText(u"backupAge"_s, u"Last backup"_s);
     }

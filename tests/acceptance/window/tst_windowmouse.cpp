@@ -129,6 +129,7 @@ void TestWindowMouse::addsAWorker()
     QTRY_COMPARE(count(*m_driver, u"worker"), 4);
     QCOMPARE(m_driver->textOf(u"pendingCount"_s), u"1"_s);
     m_driver->click(u"planButton"_s);
+    QCOMPARE(m_driver->window().focusWidget()->accessibleName(), u"What Deploy will do"_s);
     QTRY_VERIFY_WITH_TIMEOUT(
         labelsIn(m_driver->see(u"deployOutlook"_s)).contains("1 to create"_L1), kLong);
     QCOMPARE(m_driver->machinesIn(ItemState::Planned), 1);

@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Castello developers
 // SPDX-License-Identifier: Apache-2.0
 // The window tells a new user what happens, and contradicts itself nowhere.
+#include "app/panels/canvas/canvasview.h"
 #include "app/panels/inspector/helpbox.h"
 #include "app/panels/runview/runmodel.h"
 #include "app/widgets/messagearea.h"
@@ -115,6 +116,32 @@ private Q_SLOTS:
         session.undoStack()->undo();
         QCOMPARE(session.text(), before);
     }
+
+    void theChecklistReturnsToAnUnfinishedCastleFile()
+    {
+        workspace().access.setPlace(Place::Providers);
+        workbench()->setMode(Workbench::Mode::Setup);
+        QTRY_VERIFY(find("setup.provider.connect"));
+        find<QPushButton>("setup.provider.connect")->click();
+        find<QDialog>("providerDialog")->reject();
+        workbench()->setMode(Workbench::Mode::Design);
+        set(u"apps.blog.replicas"_s, u"3"_s);
+        workbench()->setMode(Workbench::Mode::Setup);
+        QTRY_COMPARE(m_stage->window->focusWidget()->objectName(), u"setup.file.save"_s);
+    }
+
+    void undoDeselectsTheItemThatItRemoves()
+    {
+        CanvasViewModel *canvas = workbench()->canvas()->viewModel();
+        const QString added = u"groups.worker.machines.worker-6"_s;
+        set(u"groups.worker.count"_s, u"6"_s);
+        QTRY_VERIFY(canvas->scene().find(added));
+        workspace().selection.set({u"apps.blog"_s, added});
+        workspace().session.undoStack()->undo();
+        QTRY_COMPARE(workspace().selection.paths(), QStringList(u"apps.blog"_s));
+    }
+
+    void theSearchFindsTheImpactOfADeploy() { QCOMPARE(firstHit(u"impact"_s), u"Plan"_s); }
 
     void enterOnAProblemFocusesItsField()
     {
