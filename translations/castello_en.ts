@@ -20020,6 +20020,14 @@ A deploy needs its Talos image. Restore the connection, or upload the image from
         <comment>search words</comment>
         <translation type="unfinished"></translation>
     </message>
+    <message>
+        <source>An age key encrypts the cluster&apos;s secrets, so that they can be kept in Git. Create one, unless you already have a key for this castle to import.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Add a new group: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
     <name>castello::TextPanel</name>

@@ -20031,6 +20031,14 @@ Un deploy richiede la sua immagine di Talos. Ripristina la connessione, oppure c
         <comment>search words</comment>
         <translation>impatto,controlla l&apos;impatto,riavvii,impact</translation>
     </message>
+    <message>
+        <source>An age key encrypts the cluster&apos;s secrets, so that they can be kept in Git. Create one, unless you already have a key for this castle to import.</source>
+        <translation>Una chiave age cifra i segreti del cluster, così possono stare in Git. Creane una, a meno che tu non abbia già una chiave di questo castello da importare.</translation>
+    </message>
+    <message>
+        <source>Add a new group: %1</source>
+        <translation>Aggiungi un nuovo gruppo: %1</translation>
+    </message>
 </context>
 <context>
     <name>castello::TextPanel</name>

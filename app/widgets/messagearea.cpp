@@ -79,7 +79,8 @@ public:
                     Q_EMIT done();
                 }
             });
-            timer->start(std::chrono::seconds(10));
+            // Buttons must not vanish while the user reads them and decides.
+            timer->start(std::chrono::seconds(message.actions.isEmpty() ? 10 : 60));
         }
     }
 

@@ -62,15 +62,17 @@ RunNotice::RunNotice(RunController *run, MessageArea *messages, QWidget *window)
 void RunNotice::tell(const RunReport &report)
 {
     const QString text = QStringList {headline(report), report.remedy}.join(u' ').trimmed();
-    QList<MessageAction> actions {
-        {u"showRun"_s, tr("&Show the run"), [this] { Q_EMIT panelWanted(u"run"_s); }}};
+    QList<MessageAction> actions;
     if (report.kind == RunReport::Kind::Deployed) {
-        actions.prepend({u"saveKubeconfig"_s, tr("Save the &kubeconfig…"), [this] {
-                             Q_EMIT commandWanted(u"castle.kubeconfig"_s);
-                         }});
-        actions.prepend({u"showOperate"_s, tr("Health, &backups and drills"), [this] {
-                             Q_EMIT panelWanted(u"health"_s);
-                         }});
+        actions.append({u"showOperate"_s, tr("Health, &backups and drills"), [this] {
+                            Q_EMIT panelWanted(u"health"_s);
+                        }});
+        actions.append({u"saveKubeconfig"_s, tr("Save the &kubeconfig…"), [this] {
+                            Q_EMIT commandWanted(u"castle.kubeconfig"_s);
+                        }});
+    } else {
+        actions.append(
+            {u"showRun"_s, tr("&Show the run"), [this] { Q_EMIT panelWanted(u"run"_s); }});
     }
     if (m_run->hasUnfinishedRun() && m_run->isReportOfOpenCastle()) {
         const bool hasFailed = report.kind == RunReport::Kind::Failed;

@@ -26,14 +26,15 @@ QWidget *newBackupCard(Workspace *workspace, QAction *backUp, QAction *restore)
     note->setObjectName(u"backupNote"_s);
     QPushButton *now = newButton(u"backUpNow"_s, backUp);
     now->setText(Text::tr("Back up now"));
-    // The button is disabled during the backup, so Qt would move the focus to another panel.
-    QObject::connect(now, &QPushButton::clicked, age, qOverload<>(&QWidget::setFocus));
     QFrame *card = newFrame(u"tile"_s,
         newColumn({newRow({mark, {age, 1}}),
                       note,
                       newRow({now, newButton(u"restoreBackup"_s, restore), nullptr})},
             8,
             {14, 10, 14, 10}));
+    card->setAccessibleName(Text::tr("Backups"));
+    // The button is disabled during the backup, so Qt would move the focus to another panel.
+    QObject::connect(now, &QPushButton::clicked, card, qOverload<>(&QWidget::setFocus));
     const auto refresh = [workspace, mark, age, note] {
         const HealthModel &health = *workspace->monitor.health();
         const BackupSummary backups = backupSummaryOf(health.items());

@@ -16,6 +16,7 @@
 #include <QLayout>
 #include <QProgressBar>
 #include <QPushButton>
+#include <QResizeEvent>
 #include <QScrollArea>
 #include <QShowEvent>
 
@@ -223,11 +224,13 @@ void SetupPage::hideEvent(QHideEvent *event)
     m_status->setWatched(false);
 }
 
-/// A message takes room from the page.
+/// A message takes room from the page. When it leaves, the user may have scrolled elsewhere.
 void SetupPage::resizeEvent(QResizeEvent *event)
 {
     QWidget::resizeEvent(event);
-    revealFocus();
+    if (event->size().height() < event->oldSize().height()) {
+        revealFocus();
+    }
 }
 
 /// Shows the whole card if it fits, because the text beside the button is often taller than it.

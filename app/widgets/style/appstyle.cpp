@@ -9,9 +9,11 @@
 #include <QAbstractButton>
 #include <QApplication>
 #include <QFile>
+#include <QHeaderView>
 #include <QKeyEvent>
 #include <QLabel>
 #include <QProxyStyle>
+#include <QTreeView>
 
 #include <algorithm>
 
@@ -20,6 +22,16 @@ namespace castello {
 using namespace Qt::StringLiterals;
 
 namespace {
+
+/// Where the desktop has no file dialog, Qt's own cuts its sizes, types and dates.
+void fitFileColumns(const QObject *dialog)
+{
+    if (const auto *files = dialog->findChild<QTreeView *>(u"treeView"_s)) {
+        files->header()->setStretchLastSection(false);
+        files->header()->setSectionResizeMode(QHeaderView::ResizeToContents);
+        files->header()->setSectionResizeMode(0, QHeaderView::Stretch);
+    }
+}
 
 /// What a style sheet cannot say.
 class CalmStyle : public QProxyStyle
@@ -37,15 +49,19 @@ public:
             label && label->textFormat() == Qt::AutoText) {
             label->setTextFormat(Qt::PlainText);
         }
-        if (widget->inherits("QPushButton") || widget->inherits("QToolButton")) {
+        if (widget->inherits("QPushButton") || widget->inherits("QToolButton")
+            || widget->inherits("QFileDialog")) {
             widget->installEventFilter(this);
         }
     }
     using QProxyStyle::polish;
 
-    /// Enter presses the button that has the focus, whether or not it is a dialog's default.
     bool eventFilter(QObject *watched, QEvent *event) override
     {
+        if (event->type() == QEvent::Show && watched->inherits("QFileDialog")) {
+            fitFileColumns(watched);
+        }
+        // Enter presses the button that has the focus, whether or not it is a dialog's default.
         auto *button = qobject_cast<QAbstractButton *>(watched);
         if (button != nullptr && event->type() == QEvent::KeyPress) {
             const auto *press = static_cast<QKeyEvent *>(event);

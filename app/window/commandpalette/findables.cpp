@@ -77,7 +77,10 @@ QList<QAction *> findablesOf(
     for (const PaletteEntry &entry : paletteEntries()) {
         if (workspace->session.isReadable()
             && addFromPalette(workspace->session.castle(), entry.kind)) {
-            add(Text::tr("Add: %1").arg(entry.label), [workbench, kind = entry.kind] {
+            const bool isGroup
+                = entry.kind == PaletteKind::ControlPlanes || entry.kind == PaletteKind::Workers;
+            const QString text = isGroup ? Text::tr("Add a new group: %1") : Text::tr("Add: %1");
+            add(text.arg(entry.label), [workbench, kind = entry.kind] {
                 workbench->goTo(u"canvas"_s);
                 workbench->canvas()->addFromPalette(kind);
             });

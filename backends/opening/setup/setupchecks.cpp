@@ -251,7 +251,8 @@ Async<SetupCheck> checkAgeKey(SitePointer site)
     if (identities.isEmpty()) {
         check.rows << SetupRow {label,
             SetupState::ToDo,
-            Text::tr("The key store has no age key."),
+            Text::tr("An age key encrypts the cluster's secrets, so that they can be kept in Git. "
+                     "Create one, unless you already have a key for this castle to import."),
             {SetupFix::CreateAgeKey, SetupFix::ImportAgeKey}};
         co_return check;
     }

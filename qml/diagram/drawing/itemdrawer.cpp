@@ -339,7 +339,7 @@ void ItemDrawer::drawSigns(const CanvasItem &item)
         const double gap = width + 1;
         QRectF area = item.area;
         if (item.shape == Shape::Network) { // around the line and its name, clear of the next name
-            area = {area.left(), area.center().y() - 24, area.width(), 26};
+            area = {area.left() - 8, area.center().y() - 25, area.width() + 16, 33};
         }
         m_surface.box(area.adjusted(-gap, -gap, gap, gap),
             kCardRadius + gap,

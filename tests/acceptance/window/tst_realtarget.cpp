@@ -333,7 +333,7 @@ private Q_SLOTS:
     {
         m_user->press(u"mode.operate"_s);
         m_user->press(u"backUpNow"_s);
-        QCOMPARE(m_user->window().focusWidget()->objectName(), u"backupAge"_s);
+        QCOMPARE(m_user->window().focusWidget()->accessibleName(), u"Backups"_s);
         m_user->waitForText(u"maintenanceMessage"_s, u"Backed up 1 of 1"_s);
         m_user->waitForText(u"backupAge"_s, u"Last backup"_s);
     }

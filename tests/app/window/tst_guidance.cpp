@@ -15,6 +15,7 @@
 #include "qml/canvas/models/examples.h"
 #include "tests/support/madeupnews.h"
 #include "tests/support/panels.h"
+#include "tests/support/places.h"
 #include "tests/support/says.h"
 #include "tests/support/windowstage.h"
 
@@ -246,6 +247,37 @@ private Q_SLOTS:
         QCOMPARE(workbench()->center()->contentsMargins(), QMargins());
     }
 
+    void theChecklistStaysWhereItWasScrolledWhenAMessageLeaves()
+    {
+        workspace().access.setPlace(Place::Providers);
+        m_stage->window->resize(1366, 600);
+        workbench()->setMode(Workbench::Mode::Setup);
+        QTRY_COMPARE(m_stage->window->focusWidget()->objectName(), u"setup.file.save"_s);
+        auto *messages = m_stage->window->findChild<MessageArea *>();
+        const int height = find("setup")->height();
+        messages->post({u"note"_s, Message::Kind::Success, u"Saved."_s, {}});
+        QTRY_VERIFY(find("setup")->height() < height);
+        QScrollBar *bar = find("setup")->findChild<QScrollArea *>()->verticalScrollBar();
+        bar->setValue(200);
+        messages->dismiss(u"note"_s);
+        QTRY_COMPARE(find("setup")->height(), height);
+        QCOMPARE(bar->value(), 200);
+    }
+
+    void qtsFileDialogShowsWholeSizesTypesAndDates()
+    {
+        QFileDialog dialog(nullptr, {}, test::sourcePath(u"resources/samples"_s));
+        dialog.setOption(QFileDialog::DontUseNativeDialog);
+        dialog.setViewMode(QFileDialog::Detail);
+        dialog.show();
+        const auto *files = dialog.findChild<QTreeView *>(u"treeView"_s);
+        QTRY_VERIFY(files->model()->rowCount(files->rootIndex()) > 0);
+        for (const int column : {1, 2, 3}) {
+            const QModelIndex cell = files->model()->index(0, column, files->rootIndex());
+            QTRY_VERIFY(files->columnWidth(column) >= files->sizeHintForIndex(cell).width());
+        }
+    }
+
     void aRepositoryUrlThatBreaksTheCastleIsRefused()
     {
         Q_EMIT workbench()->fixWanted(SetupFix::EditRepository, u"workloads"_s);
@@ -395,6 +427,7 @@ private Q_SLOTS:
         QCOMPARE(firstHit(u"set up"_s), u"Set-up checklist"_s);
         QCOMPARE(firstHit(u"changed"_s), u"Code"_s);
         QCOMPARE(firstHit(u"add worker"_s), u"Add a machine to worker"_s);
+        QCOMPARE(firstHit(u"add a new group: w"_s), u"Add a new group: Workers"_s);
         QVERIFY(firstHit(u"de"_s).startsWith(u"De"));
     }
 

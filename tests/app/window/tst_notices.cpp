@@ -287,7 +287,9 @@ void TestNotices::theSamplesBannerStaysWithTheSample()
 
 void TestNotices::showingTheRunLeadsToTheCastle()
 {
-    Q_EMIT m_stage->window->workspace()->run.runEnded(RunReport());
+    RunReport report;
+    report.kind = RunReport::Kind::Cancelled;
+    Q_EMIT m_stage->window->workspace()->run.runEnded(report);
     m_stage->window->showWelcome();
     click(u"showRun"_s);
     QVERIFY(m_stage->window->findChild<Workbench *>()->isVisible());
