@@ -63,7 +63,7 @@ Result<Castle> withOwnDomain(Castle castle, const QString &domain)
                      "path."));
     }
     for (QString *host : exampleHostsIn(castle)) {
-        *host = host->left(host->lastIndexOf(u"example")) + ascii;
+        *host = host->left(host->lastIndexOf(u"example", -1, Qt::CaseInsensitive)) + ascii;
     }
     return castle;
 }

@@ -29,6 +29,7 @@ private Q_SLOTS:
         QTest::newRow("apex") << "example.com" << "tazlab.net" << "tazlab.net";
         QTest::newRow("top level") << "a.b.example" << "tazlab.net" << "a.b.tazlab.net";
         QTest::newRow("twice") << "example.example.net" << "tazlab.net" << "example.tazlab.net";
+        QTest::newRow("capitals") << "blog.Example.ORG" << "tazlab.net" << "blog.tazlab.net";
         QTest::newRow("as typed") << "a.example.org" << " Città.IT " << "a.xn--citt-3na.it";
         QTest::newRow("own name") << "myexample.org" << "tazlab.net" << "myexample.org";
         QTest::newRow("not published") << "" << "tazlab.net" << "";
