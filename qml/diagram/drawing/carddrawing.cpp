@@ -78,15 +78,17 @@ void ItemDrawer::drawHeading(const CanvasItem &item, QRectF room)
             : m_isDetailed      ? -kMarkRoom
                                 : -kMarkRoom - (isTrouble(item.state) ? 6 : 3),
         0);
-    const double tile = m_isDetailed ? 32 : 28;
-    const double inset = m_isDetailed ? kTextInset - 10 : tile + 6;
+    const bool isNear = m_options.zoom >= 0.75; // from farther away, the texts need the room
+    const double tile = isNear ? 32 : 28;
+    const double inset = isNear ? kTextInset - 10 : tile + 6;
     const double needed = textWidth(item.title, {atLeast(kReadable - 2, kNameText.size), true});
     if (m_isDetailed || needed + inset <= room.width()) {
         drawTile(squareAt({room.left() + tile / 2, room.center().y()}, tile), item);
         room.setLeft(room.left() + inset);
     }
     if (m_isDetailed) {
-        room = {room.left(), room.center().y() - 19, room.width(), 19};
+        const double height = std::max(19.0, atLeast(kReadable, 0));
+        room = {room.left(), room.center().y() - height, room.width(), height};
         double right = whole.right() - 12 - (hasMeters(item) ? kMeterWidth + 16 : 0);
         for (const Badge &badge : item.badges) {
             right -= pillWidth(badge.text) + 8;
@@ -150,8 +152,10 @@ void ItemDrawer::drawDisk(const CanvasItem &item)
     const QRectF line(
         item.area.left() + 12, item.area.top() + kCardHeight - 6, item.area.width() - 24, 18);
     if (!m_isDetailed && isTrouble(item.state)) {
+        const QRectF room = line.adjusted(0, 0, 6, 6);
+        const bool fits = textWidth(item.symptom, readableDetail()) <= room.width();
         drawIfReadable(
-            line.adjusted(0, 0, 6, 6), item.symptom, m_colors.tone(lookOf(item.state).tone));
+            room, fits ? item.symptom : toText(item.state), m_colors.tone(lookOf(item.state).tone));
         return;
     }
     const QString label = Text::tr("Longhorn disk");
@@ -198,7 +202,7 @@ void ItemDrawer::drawCard(const CanvasItem &item)
     QRectF heading = item.area;
     const bool hasDisk = !item.footer.isEmpty()
         && (m_isDetailed
-            || (m_options.zoom >= kPillZoom && (item.diskPercent || !item.symptom.isEmpty())));
+            || (m_options.zoom >= kLiveZoom && (item.diskPercent || !item.symptom.isEmpty())));
     if (m_isDetailed || hasDisk) {
         heading.setHeight(kCardHeight);
     }

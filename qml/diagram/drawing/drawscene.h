@@ -9,7 +9,7 @@
 namespace castello {
 
 /// Below this zoom, details are left out and names keep their size as long as they fit.
-inline constexpr double kDetailZoom = 0.68;
+inline constexpr double kDetailZoom = 0.6;
 
 struct DrawOptions
 {

@@ -158,12 +158,17 @@ void ItemDrawer::drawMeter(const QRectF &room, const QString &label, const Capac
     const QColor used = capacity.isExceeded || capacity.percent > kTightPercent
         ? m_colors.palette.warning
         : m_colors.palette.ok;
-    drawDetail(room, label, m_colors.palette.textMuted);
-    drawDetail(room,
-        Text::tr("%L1 %").arg(capacity.percent),
+    const Lettering lettering = readableDetail();
+    const QString percent = Text::tr("%L1 %").arg(capacity.percent);
+    m_surface.text(room, label, lettering, m_colors.palette.textMuted);
+    m_surface.text(room,
+        percent,
+        lettering,
         capacity.isExceeded ? used : m_colors.palette.textMuted,
         Qt::AlignRight);
-    QRectF bar(room.left() + 38, room.center().y() - 3, room.width() - 84, 6);
+    const double before = textWidth(u"RAM", lettering) + 4;
+    const double after = std::max(textWidth(u"00 %", lettering), textWidth(percent, lettering)) + 5;
+    QRectF bar(room.left() + before, room.center().y() - 3, room.width() - before - after, 6);
     const double whole = bar.width();
     m_surface.box(bar, 3, m_colors.border);
     bar.setWidth(whole * (capacity.others + capacity.ours + capacity.planned));
@@ -188,11 +193,23 @@ void ItemDrawer::drawHost(const CanvasItem &item)
     }
     const QRectF header(item.area.left() + 2, item.area.top(), item.area.width() - 4, kHostHeader);
     drawHeading(item, header);
-    if (m_isDetailed && hasMeters(item)) {
-        const QRectF meter(
-            header.right() - kMarkRoom - kMeterWidth + 8, header.top() + 13, kMeterWidth - 10, 18);
+    if (m_options.zoom >= kLiveZoom && hasMeters(item)) {
+        drawMeters(item, header);
+    }
+}
+
+/// From afar they grow with their text, and are left out if they would reach the host's name.
+void ItemDrawer::drawMeters(const CanvasItem &item, const QRectF &header)
+{
+    const double textSize = readableDetail().size;
+    const double width = std::max(kMeterWidth - 10, 7.2 * textSize);
+    const double height = std::max(18.0, 1.15 * textSize);
+    const QRectF meter(
+        header.right() - kMarkRoom - 2 - width, header.center().y() - height, width, height);
+    const double name = textWidth(item.title, {atLeast(kReadable, kNameText.size), true});
+    if (m_isDetailed || header.left() + kTextInset + name <= meter.left()) {
         drawMeter(meter, u"CPU"_s, item.capacity.at(0));
-        drawMeter(meter.translated(0, 18), u"RAM"_s, item.capacity.at(1));
+        drawMeter(meter.translated(0, height), u"RAM"_s, item.capacity.at(1));
     }
 }
 
@@ -210,7 +227,7 @@ void ItemDrawer::drawFailureBanner(const CanvasItem &item)
     room.adjust(kTextInset + 2, 0, -14, 0);
     const QString state = item.symptom.isEmpty() ? toText(item.state) : item.symptom;
     const double stateWidth = textWidth(state, {atLeast(kReadable, kLabelText.size), true});
-    if (m_options.zoom >= kPillZoom) {
+    if (m_options.zoom >= kLiveZoom) {
         drawName(room, state, kLabelText, ink, Qt::AlignRight);
         room.setRight(room.right() - stateWidth - 8);
     }
@@ -284,7 +301,7 @@ void ItemDrawer::drawNetwork(const CanvasItem &item)
     drawName(room, item.title, kNameText, m_colors.ink(item.hue));
     room.setLeft(room.left() + textWidth(item.title, {atLeast(kReadable, kNameText.size), true})
         + kNetworkLabelGap);
-    if (m_isDetailed) {
+    if (m_isDetailed && textWidth(item.detail, kDetailText) <= room.width()) {
         drawDetail(room, item.detail, m_colors.palette.textMuted);
     } else { // its first fact stays
         drawName(room.adjusted(0, 2, 0, -2),

@@ -35,6 +35,7 @@ private:
     static constexpr double kIllegible = 6.5; ///< pixels
     static constexpr double kFarCard = 14; ///< pixels; a lower card is a plain box
     static constexpr double kPillZoom = 0.55; ///< below it, the text of a pill is illegible
+    static constexpr double kLiveZoom = 0.45; ///< below it, meters and symptoms have no room
     static constexpr int kTightPercent = 85; ///< a fuller bar is amber
 
     [[nodiscard]] Lettering readableDetail() const;
@@ -46,6 +47,7 @@ private:
     void drawArea(const CanvasItem &item);
     void drawHost(const CanvasItem &item);
     void drawFailureBanner(const CanvasItem &item);
+    void drawMeters(const CanvasItem &item, const QRectF &header);
     void drawMeter(const QRectF &room, const QString &label, const Capacity &capacity);
     void drawRow(const CanvasItem &item);
     void drawCounter(const CanvasItem &item);

@@ -138,14 +138,18 @@ private:
         for (HostColumn &host : m_hosts) {
             host.gridWidth = host.columns * (m_cardWidth + host.gutter)
                 - (usesLastGutter(host) ? 0 : host.gutter);
+            if (host.columns == 1 && rows > 0 && isOverGutters(host, 0)) {
+                host.gridWidth = m_cardWidth + (m_cardWidth + host.gutter) / 2;
+            }
         }
     }
 
     /// A top row that has one card less than the host has columns stands over the gutters, where
-    /// its lines go straight down.
+    /// its lines go straight down. So does the top card of a single column that has several.
     [[nodiscard]] static bool isOverGutters(const HostColumn &host, qsizetype row)
     {
-        return row == 0 && host.cells.at(row).size() == host.columns - 1;
+        const int gutters = host.columns == 1 && usesLastGutter(host) ? 1 : host.columns - 1;
+        return row == 0 && gutters > 0 && host.cells.at(row).size() == gutters;
     }
 
     [[nodiscard]] static bool usesLastGutter(const HostColumn &host)

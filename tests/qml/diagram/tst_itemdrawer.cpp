@@ -27,6 +27,7 @@ struct MeasuringSurface : Surface
         Qt::AlignmentFlag) override
     {
         textRight = std::max(textRight, room.left() + textWidth(text, lettering));
+        texts.append(text);
     }
     void line(const QList<QPointF> &, const Stroke &) override { }
     void shape(const QPainterPath &, const QColor &, const Stroke &) override { }
@@ -34,6 +35,7 @@ struct MeasuringSurface : Surface
 
     double discLeft = 0;
     double textRight = 0;
+    QStringList texts;
 };
 
 } // namespace
@@ -56,6 +58,27 @@ private Q_SLOTS:
             QVERIFY(surface.textRight > 0);
             QCOMPARE_GE((surface.discLeft - surface.textRight) * zoom, 1.5);
         }
+    }
+
+    void aHostKeepsItsMetersInASmallWindowUnlessItsNameNeedsTheRoom()
+    {
+        CanvasItem host;
+        host.shape = CanvasLook::Shape::Host;
+        host.area = QRectF(0, 0, 310, 300);
+        host.capacity.resize(2);
+        host.capacity[0].isKnown = true;
+        host.capacity[1].percent = 88;
+        const auto showsMeters = [&host](const QString &name, double zoom) {
+            host.title = name;
+            MeasuringSurface surface;
+            const DrawOptions options {.zoom = zoom};
+            ItemDrawer(surface, options).draw(host);
+            return surface.texts.contains(u"RAM") && surface.texts.contains(u"88 %");
+        };
+        QVERIFY(showsMeters(u"pve3"_s, 0.62));
+        QVERIFY(showsMeters(u"pve3"_s, 0.47));
+        QVERIFY(!showsMeters(u"pve-basement"_s, 0.47));
+        QVERIFY(!showsMeters(u"pve3"_s, 0.3));
     }
 };
 

@@ -138,12 +138,24 @@ private Q_SLOTS:
                 .state = HealthState::Degraded,
                 .reason = u"MachineDown"_s,
                 .words = u"1 of 2 ready"_s}});
-        for (const double zoom : {1.0, 0.6}) {
+        for (const double zoom : {1.0, 0.6, 0.56, 0.47}) {
             QVERIFY(cluster.textsAt(zoom).contains(u"Stopped"));
             QVERIFY(cluster.textsAt(zoom).contains(u"1 of 2 ready"));
         }
         QCOMPARE(cluster.textsAt(1).filter(u"2 volume").size(), 1);
         QCOMPARE(areasOf(cluster.scene()), areasOf(before));
+    }
+
+    void noDetailOfANetworkIsCutAtAnyZoom()
+    {
+        Cluster cluster;
+        cluster.castle.networks[u"storage"_s] = cluster.castle.networks.first();
+        cluster.castle.networks[u"storage"_s].vlan = 20;
+        for (const double zoom : {1.0, 0.69, 0.62, 0.55}) {
+            const QStringList texts = cluster.textsAt(zoom).filter(u"VLAN 20");
+            QCOMPARE(texts.size(), 1);
+            QVERIFY2(!texts.first().endsWith(u'…'), qPrintable(texts.first()));
+        }
     }
 
     void anUpgradeCountsItsMachinesInsteadOfNamingThem()

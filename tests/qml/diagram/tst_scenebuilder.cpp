@@ -91,6 +91,7 @@ private Q_SLOTS:
     void hostsThatNobodyUsesAreDrawn();
     void groupsWithoutHostsAreNotPlaced();
     void aGroupOnTwoHostsIsOneRow();
+    void aMachineAboveOneOtherHasAStraightLine();
     void noTwoHeadersShareAKey();
     void machinesThatLeaveAreStillDrawn();
     void capacityWithoutAWorld();
@@ -217,6 +218,23 @@ void TestSceneBuilder::aGroupOnTwoHostsIsOneRow()
 }
 
 /// A machine may have a host where its group has none, and a group that is gone several hosts.
+void TestSceneBuilder::aMachineAboveOneOtherHasAStraightLine()
+{
+    Picture picture;
+    for (Group &group : picture.castle.groups) {
+        group.count = 1;
+    }
+    const Scene scene = picture.scene();
+    QCOMPARE(titlesOf(scene, CanvasLook::Shape::Machine).size(), 2);
+    QList<qsizetype> pointCounts;
+    for (const SceneLine &line : scene.lines) {
+        if (line.lane) {
+            pointCounts << line.points.size();
+        }
+    }
+    QCOMPARE(pointCounts, QList<qsizetype>({2, 2}));
+}
+
 void TestSceneBuilder::noTwoHeadersShareAKey()
 {
     Picture picture;
