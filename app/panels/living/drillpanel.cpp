@@ -55,6 +55,15 @@ public:
             .value(index.column());
     }
 
+    /// The hidden row header must not make the rows taller than their text.
+    [[nodiscard]] QVariant headerData(
+        int section, Qt::Orientation orientation, int role) const override
+    {
+        return orientation == Qt::Vertical && role == Qt::SizeHintRole
+            ? QSize(1, 1)
+            : QIdentityProxyModel::headerData(section, orientation, role);
+    }
+
 private:
     const EventsModel *m_events;
 };
@@ -106,7 +115,7 @@ DrillPanel::DrillPanel(Workspace *workspace, QAction *end, QWidget *parent)
     , m_events(new LivingTable(u"drillEvents"_s,
           tr("Events during the drill"),
           new BriefEvents(monitor().events(), this),
-          {u"00:00:00 MM"_s, u"machine/worker-1"_s, u"Reason"_s, QString()}))
+          {u"00:00:00 M"_s, u"machine/worker-1"_s, u"Reason"_s, QString()}))
     , m_report(new RowDetails(u"drillReport"_s, tr("Report of the failure drill")))
     , m_job(&workspace->run)
 {
@@ -162,7 +171,14 @@ QWidget *DrillPanel::newProgressPage()
     m_events->setPlaceholder(tr("No events yet."));
     m_events->horizontalHeader()->hide();
     m_events->makeDense();
-    m_events->setTextElideMode(Qt::ElideMiddle); // the end of a message names the state or the node
+    m_events->setWordWrap(true);
+    m_events->verticalHeader()->setMinimumSectionSize(
+        m_events->verticalHeader()->defaultSectionSize());
+    m_events->verticalHeader()->setSectionResizeMode(QHeaderView::ResizeToContents);
+    connect(m_events->horizontalHeader(),
+        &QHeaderView::sectionResized,
+        m_events,
+        &QTableView::resizeRowsToContents);
     m_events->hideColumn(EventsModel::ReasonColumn); // the message says the same
     connect(m_allEvents, &QPushButton::clicked, this, &DrillPanel::eventsWanted);
     return newFrame({},

@@ -244,8 +244,15 @@ private Q_SLOTS:
         awaitReport(u"Flux sync: the application was unavailable"_s);
         QCOMPARE(canvas().property("drillText").toString(), QString());
         QTRY_COMPARE(canvas().attentionCount(), 0);
-        QVERIFY(
-            m_stage->window->findChild<LivingTable *>(u"drillEvents"_s)->model()->rowCount() > 0);
+        const auto *events = m_stage->window->findChild<LivingTable *>(u"drillEvents"_s);
+        QVERIFY(events->model()->rowCount() > 0);
+        for (int row = 0; row < events->model()->rowCount(); ++row) { // no message is cut
+            const QRect needed = events->fontMetrics().boundingRect(
+                {0, 0, events->columnWidth(EventsModel::MessageColumn), 0},
+                Qt::TextWordWrap,
+                events->model()->index(row, EventsModel::MessageColumn).data().toString());
+            QCOMPARE_GE(events->rowHeight(row), needed.height());
+        }
     }
 
     void keepsItsAddresses()
