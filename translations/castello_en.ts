@@ -20012,10 +20012,6 @@ A deploy needs its Talos image. Restore the connection, or upload the image from
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>The image of %1 is built from a separate Git repository that holds your Hugo site (“hugo new site” starts one). Write a Containerfile and a build workflow into your copy of it, then push to %2. Skip this if you already did.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>impact,check the impact,reboots</source>
         <comment>search words</comment>
         <translation type="unfinished"></translation>
@@ -20026,6 +20022,14 @@ A deploy needs its Talos image. Restore the connection, or upload the image from
     </message>
     <message>
         <source>Add a new group: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The image of %1 is built from a separate Git repository that holds your Hugo site (“hugo new site” starts one). “Write the Hugo files…” adds a Containerfile and a build workflow to your copy of it. Then push to %2. Skip this if you already did.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>This image is missing on %1:</source>
         <translation type="unfinished"></translation>
     </message>
 </context>

@@ -20023,10 +20023,6 @@ Un deploy richiede la sua immagine di Talos. Ripristina la connessione, oppure c
         <translation>Nell&apos;ultima prova, il server ha negato l&apos;accesso con questa chiave.</translation>
     </message>
     <message>
-        <source>The image of %1 is built from a separate Git repository that holds your Hugo site (“hugo new site” starts one). Write a Containerfile and a build workflow into your copy of it, then push to %2. Skip this if you already did.</source>
-        <translation>L&apos;immagine di %1 viene creata da un repository Git separato che contiene il tuo sito Hugo (“hugo new site” ne crea uno). Scrivi un Containerfile e un workflow di build nella tua copia, poi esegui il push su %2. Salta questo passo se lo hai già fatto.</translation>
-    </message>
-    <message>
         <source>impact,check the impact,reboots</source>
         <comment>search words</comment>
         <translation>impatto,controlla l&apos;impatto,riavvii,impact</translation>
@@ -20038,6 +20034,14 @@ Un deploy richiede la sua immagine di Talos. Ripristina la connessione, oppure c
     <message>
         <source>Add a new group: %1</source>
         <translation>Aggiungi un nuovo gruppo: %1</translation>
+    </message>
+    <message>
+        <source>The image of %1 is built from a separate Git repository that holds your Hugo site (“hugo new site” starts one). “Write the Hugo files…” adds a Containerfile and a build workflow to your copy of it. Then push to %2. Skip this if you already did.</source>
+        <translation>L&apos;immagine di %1 viene creata da un repository Git separato che contiene il tuo sito Hugo (“hugo new site” ne crea uno). “Scrivi i file del sito…” aggiunge un Containerfile e un workflow di build alla tua copia. Poi esegui il push su %2. Salta questo passo se lo hai già fatto.</translation>
+    </message>
+    <message>
+        <source>This image is missing on %1:</source>
+        <translation>Questa immagine manca su %1:</translation>
     </message>
 </context>
 <context>

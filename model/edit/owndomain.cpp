@@ -8,6 +8,8 @@
 
 #include <QUrl>
 
+#include <functional>
+
 namespace castello {
 
 namespace {
@@ -17,7 +19,7 @@ bool isInExampleDomain(const QString &name)
     return acmeRefusalOf(name) == AcmeRefusal::Example;
 }
 
-QList<QString *> exampleHostsIn(Castle &castle)
+QList<QString *> hostFieldsIn(Castle &castle)
 {
     QList<QString *> hosts;
     for (App &app : castle.apps) {
@@ -31,18 +33,26 @@ QList<QString *> exampleHostsIn(Castle &castle)
             hosts << &host;
         }
     }
-    hosts.removeIf([](const QString *host) { return !isInExampleDomain(*host); });
     return hosts;
 }
 
 } // namespace
 
-QStringList exampleHostsOf(Castle castle)
+QStringList hostNamesOf(Castle castle)
 {
     QStringList names;
-    for (const QString *host : exampleHostsIn(castle)) {
-        names << *host;
+    for (const QString *host : hostFieldsIn(castle)) {
+        if (!host->isEmpty() && !names.contains(*host)) {
+            names << *host;
+        }
     }
+    return names;
+}
+
+QStringList exampleHostsOf(const Castle &castle)
+{
+    QStringList names = hostNamesOf(castle);
+    names.removeIf(std::not_fn(isInExampleDomain));
     names.sort();
     return names;
 }
@@ -62,8 +72,10 @@ Result<Castle> withOwnDomain(Castle castle, const QString &domain)
             Text::tr("Enter a domain that you own, such as mydomain.net, without https:// or a "
                      "path."));
     }
-    for (QString *host : exampleHostsIn(castle)) {
-        *host = host->left(host->lastIndexOf(u"example", -1, Qt::CaseInsensitive)) + ascii;
+    for (QString *host : hostFieldsIn(castle)) {
+        if (isInExampleDomain(*host)) {
+            *host = host->left(host->lastIndexOf(u"example", -1, Qt::CaseInsensitive)) + ascii;
+        }
     }
     return castle;
 }

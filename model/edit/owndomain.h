@@ -7,8 +7,11 @@
 
 namespace castello {
 
-/// The host names of applications and components that are in an example domain, sorted.
-[[nodiscard]] QStringList exampleHostsOf(Castle castle);
+/// The host names of the applications, then those of the components, each once.
+[[nodiscard]] QStringList hostNamesOf(Castle castle);
+
+/// Those that are in an example domain, sorted.
+[[nodiscard]] QStringList exampleHostsOf(const Castle &castle);
 
 /// Whether the address that Let's Encrypt gets is in an example domain.
 [[nodiscard]] bool hasExampleEmail(const Castle &castle);

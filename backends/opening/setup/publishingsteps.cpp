@@ -3,6 +3,7 @@
 #include "backends/opening/setup/publishingsteps.h"
 
 #include "model/base/text.h"
+#include "model/edit/owndomain.h"
 
 namespace castello {
 
@@ -15,9 +16,7 @@ SetupCheck publishingSteps(const Castle &castle)
         check.rows << SetupRow {label, SetupState::Unchecked, text};
     };
     const Traefik traefik = castle.components.traefik.value_or(Traefik());
-    QStringList hosts;
     for (const auto &[name, app] : castle.apps.asKeyValueRange()) {
-        hosts << app.host;
         if (app.follow.isEmpty()) {
             continue;
         }
@@ -25,8 +24,9 @@ SetupCheck publishingSteps(const Castle &castle)
             SetupState::Unchecked,
             Text::tr(
                 "The image of %1 is built from a separate Git repository that holds your Hugo "
-                "site (“hugo new site” starts one). Write a Containerfile and a build workflow "
-                "into your copy of it, then push to %2. Skip this if you already did.")
+                "site (“hugo new site” starts one). “Write the Hugo files…” adds a Containerfile "
+                "and a build workflow to your copy of it. Then push to %2. Skip this if you "
+                "already did.")
                 .arg(name, app.follow),
             {SetupFix::WriteSiteFiles},
             name};
@@ -37,12 +37,7 @@ SetupCheck publishingSteps(const Castle &castle)
                     .arg(name));
         }
     }
-    if (castle.components.monitoring) {
-        hosts << castle.components.monitoring->host;
-    }
-    hosts << castle.components.gatewayApi.value_or(GatewayApi()).hosts;
-    hosts.removeAll(QString());
-    hosts.removeDuplicates();
+    const QStringList hosts = hostNamesOf(castle);
     if (!hosts.isEmpty()) {
         add(Text::tr("DNS record"),
             (traefik.isBehindTunnel  ? Text::tr("Point the DNS record of %1 at your tunnel.")

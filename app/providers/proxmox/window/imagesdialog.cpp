@@ -125,9 +125,12 @@ private:
                 image.isNeeded ? Text::tr("in use by this castle")
                                : Text::tr("not used by this castle"));
         }
+        QMap<QString, QStringList> hostsByUrl;
         for (const MissingImage &image : images.missing) {
-            lines << Text::tr("%1 needs the image %2")
-                         .arg(image.host.toString(), image.url.toString());
+            hostsByUrl[image.url.toString()] << image.host.toString();
+        }
+        for (const auto &[url, hosts] : hostsByUrl.asKeyValueRange()) {
+            lines << Text::tr("This image is missing on %1:").arg(hosts.join(u", ")) << url;
         }
         m_list->setPlainText(lines.join(u'\n'));
         m_unused = images.present;
