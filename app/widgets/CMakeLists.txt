@@ -20,6 +20,7 @@ target_sources(castello_window PRIVATE
     segments.cpp
     sentence.cpp
     spokenlabel.cpp
+    steadyscroll.cpp
     style/appstyle.cpp
     style/icons.cpp
     findbar.cpp

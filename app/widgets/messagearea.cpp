@@ -144,27 +144,30 @@ void MessageArea::post(Message message)
     QAccessible::updateAccessibility(&alert);
 }
 
-void MessageArea::floatOver(QWidget *area, const QMargins &besides)
+void MessageArea::floatOver(QWidget *area, const QMargins &besides, QWidget *dock)
 {
-    if (m_area != nullptr) {
-        m_area->removeEventFilter(this);
-    }
-    if (std::exchange(m_isDocked, false) && m_area != nullptr) {
-        m_area->setContentsMargins({});
-    }
     m_area = area;
-    area->parentWidget()->installEventFilter(this); // the area moves with it
     m_besides = besides;
-    area->installEventFilter(this);
+    if (QWidget *former = std::exchange(m_dock, dock); former != nullptr && former != dock) {
+        former->setContentsMargins({});
+    }
+    for (QWidget *watched : {area, area->parentWidget(), dock}) { // the area moves with its parent
+        if (watched != nullptr) {
+            watched->installEventFilter(this);
+        }
+    }
     place();
     show();
 }
 
-void MessageArea::dockBelow(QWidget *area)
+QRect MessageArea::placeIn(const QWidget *area, const QMargins &besides) const
 {
-    floatOver(area);
-    m_isDocked = true;
-    place();
+    const int margin = Theme::instance()->gap();
+    const QRect room = area->rect() - besides - QMargins(margin, margin, margin, margin);
+    const int width = std::max(room.width(), minimumSizeHint().width());
+    const int height = hasHeightForWidth() ? heightForWidth(width) : sizeHint().height();
+    return {area->mapTo(parentWidget(), QPoint(room.left(), room.bottom() + 1 - height)),
+        QSize(width, height)};
 }
 
 void MessageArea::place()
@@ -172,17 +175,16 @@ void MessageArea::place()
     if (m_area == nullptr) {
         return;
     }
-    const int margin = Theme::instance()->gap();
-    const int width = std::max(m_area->width() - 2 * margin - m_besides.left() - m_besides.right(),
-        minimumSizeHint().width());
-    const int height = hasHeightForWidth() ? heightForWidth(width) : sizeHint().height();
-    const QPoint corner(
-        margin + m_besides.left(), m_area->height() - margin - m_besides.bottom() - height);
-    setGeometry({m_area->mapTo(parentWidget(), corner), QSize(width, height)});
-    raise();
-    if (m_isDocked) {
-        m_area->setContentsMargins(0, 0, 0, height > 0 ? height + 2 * margin : 0);
+    QRect geometry = placeIn(m_area, m_besides);
+    if (m_dock != nullptr) {
+        const QRect docked = placeIn(m_dock, {});
+        const int needed = docked.height() + 2 * Theme::instance()->gap();
+        const bool isDocked = !docked.isEmpty() && needed <= m_dock->height() / 3;
+        m_dock->setContentsMargins(0, 0, 0, isDocked ? needed : 0);
+        geometry = isDocked ? docked : geometry;
     }
+    setGeometry(geometry);
+    raise();
 }
 
 /// Its messages have changed.

@@ -50,10 +50,9 @@ public:
         m_remedies.insert(words, action);
     }
     /// From now on they lie along the lower edge of `area`, which is below the same parent, and
-    /// leave the margins `besides` free.
-    void floatOver(QWidget *area, const QMargins &besides = {});
-    /// The same, but the content of `area` shrinks so that nothing is covered.
-    void dockBelow(QWidget *area);
+    /// leave the margins `besides` free. While they need at most a third of `dock`, they lie at its
+    /// lower edge instead, and its content shrinks so that nothing is covered.
+    void floatOver(QWidget *area, const QMargins &besides = {}, QWidget *dock = nullptr);
 
 protected:
     bool event(QEvent *event) override;
@@ -61,12 +60,14 @@ protected:
 
 private:
     void place();
+    /// In the coordinates of the parent.
+    [[nodiscard]] QRect placeIn(const QWidget *area, const QMargins &besides) const;
 
     QVBoxLayout *m_bars;
     QMap<QString, MessageAction> m_remedies;
     QPointer<QWidget> m_area;
     QMargins m_besides;
-    bool m_isDocked = false;
+    QPointer<QWidget> m_dock;
 };
 
 } // namespace castello

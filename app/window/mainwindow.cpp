@@ -303,11 +303,12 @@ void MainWindow::placeMessages()
         m_messages->floatOver(m_welcome);
     } else if (m_workbench->mode() == Workbench::Mode::Setup) {
         m_messages->dismiss(u"connectedMessage"_s); // it leads here
-        m_messages->dockBelow(m_workbench->center());
+        m_messages->floatOver(m_workbench->center(), {}, m_workbench->center());
     } else if (m_workbench->mode() == Workbench::Mode::Code) {
         m_messages->floatOver(m_workbench->center(), kCodeControls);
     } else {
-        m_messages->floatOver(m_workbench->center(), {0, 0, kZoomBarWidth, 0});
+        m_messages->floatOver(
+            m_workbench->center(), {0, 0, kZoomBarWidth, 0}, m_workbench->bottomPanel());
     }
 }
 

@@ -242,6 +242,7 @@ void MainWindow::addSetupCommands()
         kind == &usualKind() ? showProviders(provider)
                              : m_actions.action(u"castle.connect."_s + kind->type)->trigger();
     });
+    connect(fixes, &SetupFixes::settingWanted, m_workbench, &Workbench::editSetting);
     connect(fixes, &SetupFixes::keyStoreChosen, this, [this](const QString &name) {
         Preferences preferences = m_settings.preferences();
         preferences.keyStore = name;

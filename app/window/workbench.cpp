@@ -133,6 +133,11 @@ QWidget *Workbench::center() const
     return m_pages->isHidden() ? static_cast<QWidget *>(m_monitors) : m_pages;
 }
 
+QWidget *Workbench::bottomPanel() const
+{
+    return !m_activity->isHidden() ? m_activity : !m_monitors->isHidden() ? m_monitors : nullptr;
+}
+
 void Workbench::setMode(Mode mode)
 {
     if (std::exchange(m_mode, mode) == mode) {

@@ -40,6 +40,8 @@ public:
     [[nodiscard]] SetupStatus *setupStatus() const { return m_setup; }
     /// The part in the middle, over which messages float.
     [[nodiscard]] QWidget *center() const;
+    /// The panel below the canvas, or null while there is none.
+    [[nodiscard]] QWidget *bottomPanel() const;
     [[nodiscard]] Mode mode() const { return m_mode; }
     void setMode(Mode mode);
 

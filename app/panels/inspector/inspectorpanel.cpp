@@ -260,7 +260,8 @@ void InspectorPanel::makeFrame()
     });
     m_settings = newFrame({}, newColumn({{m_scroll, 1}, newRow({m_help}, 0, {12, 4, 12, 8})}, 0));
     m_tabs = new PanelTabs(u"inspectorPages"_s, tr("Inspector"));
-    setLayout(newColumn({header, m_notice, {m_tabs, 1}, new DeployOutlook(m_workspace)}, 0));
+    auto *outlook = new DeployOutlook(m_workspace, m_tabs->findChild<QTabBar *>());
+    setLayout(newColumn({header, m_notice, {m_tabs, 1}, outlook}, 0));
     addTabs();
 }
 

@@ -77,7 +77,8 @@ FileOwner::FileOwner(Workspace *workspace)
                       nullptr},
             10,
             {16, 16, 16, 8}));
-    setLayout(newColumn({{newScrollArea(content), 1}, new DeployOutlook(workspace)}, 0));
+    QScrollArea *scroll = newScrollArea(content);
+    setLayout(newColumn({{scroll, 1}, new DeployOutlook(workspace, scroll)}, 0));
     connect(design, &QPushButton::clicked, this, [this] { Q_EMIT designWanted(m_item); });
     connect(m_edit, &QPushButton::clicked, this, [this, workspace] {
         openYamlBlock(&workspace->session, m_item, this);

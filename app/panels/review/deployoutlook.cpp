@@ -3,6 +3,7 @@
 #include "app/panels/review/deployoutlook.h"
 
 #include "app/panels/review/impactcards.h"
+#include "app/widgets/focus.h"
 #include "app/workspace.h"
 #include "model/plan/plansummary.h"
 #include "qml/workspace/pendingedits.h"
@@ -15,8 +16,9 @@ namespace castello {
 
 using namespace Qt::StringLiterals;
 
-DeployOutlook::DeployOutlook(Workspace *workspace)
+DeployOutlook::DeployOutlook(Workspace *workspace, QWidget *heir)
     : m_workspace(workspace)
+    , m_heir(heir)
     , m_lines(newColumn({}, 4))
     , m_plan(newButton(u"planButton"_s, tr("Check the &impact")))
 {
@@ -65,9 +67,9 @@ void DeployOutlook::refresh()
     } else if (!isPlanned && !edits.isEmpty()) {
         m_lines->addWidget(newParagraph(editsText, u"muted"_s));
     }
-    m_plan->setHidden(isPlanned);
+    setShown(m_plan, !isPlanned, m_plan->parentWidget());
     m_plan->setEnabled(!m_workspace->run.isBusy());
-    setVisible(m_lines->count() > 0 && !live.isRunning());
+    setShown(this, m_lines->count() > 0 && !live.isRunning(), m_heir);
 }
 
 } // namespace castello

@@ -16,13 +16,14 @@ class DeployOutlook : public QWidget
 {
     Q_OBJECT
 public:
-    /// `workspace` must outlive it.
-    explicit DeployOutlook(Workspace *workspace);
+    /// Both must outlive it. `heir` gets the focus if the card has it when it hides.
+    DeployOutlook(Workspace *workspace, QWidget *heir);
 
 private:
     void refresh();
 
     Workspace *m_workspace;
+    QWidget *m_heir;
     QBoxLayout *m_lines;
     QPushButton *m_plan;
 };

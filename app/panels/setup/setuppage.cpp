@@ -6,6 +6,7 @@
 #include "app/widgets/focus.h"
 #include "app/widgets/itemmarks.h"
 #include "app/widgets/parts.h"
+#include "app/widgets/steadyscroll.h"
 
 #include <QAction>
 #include <QApplication>
@@ -185,6 +186,7 @@ SetupPage::SetupPage(SetupStatus *status, QAction *deploy)
         newColumn({centred(newColumn({newRow({back, nullptr}), head}, 4), {16, 10, 16, 4}),
                       {newScrollArea(centred(newColumn({m_cards, nullptr}), {16, 0, 16, 16})), 1}},
             0));
+    keepScrollPosition(findChild<QScrollArea *>()); // messages come and go below it
     connect(back, &QPushButton::clicked, this, &SetupPage::backWanted);
     connect(m_again, &QPushButton::clicked, status, &SetupStatus::checkAgain);
     connect(status, &SetupStatus::changed, this, &SetupPage::refresh);

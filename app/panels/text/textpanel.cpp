@@ -94,7 +94,13 @@ void TextPanel::showSelection()
     }
     m_editor->setMarks(CodeView::Layer::Selection, marks);
     if (!marks.isEmpty() && !m_editor->hasFocus()) {
-        m_editor->showLine(m_editor->document()->findBlock(marks.last().start).blockNumber());
+        const CodeMark &mark = marks.last();
+        m_editor->showLine(m_editor->document()->findBlock(mark.start).blockNumber());
+        QTextCursor cursor = m_editor->textCursor();
+        if (cursor.position() < mark.start || cursor.position() > mark.end) {
+            cursor.setPosition(mark.start); // so that typing begins in view
+            m_editor->setTextCursor(cursor);
+        }
     }
 }
 

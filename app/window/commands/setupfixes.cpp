@@ -121,6 +121,7 @@ void SetupFixes::apply(SetupFix fix, const QString &argument)
     case SetupFix::EditItem:
         m_workspace->selection.reveal(itemOf(argument));
         m_actions->action(u"go.inspector"_s)->trigger();
+        Q_EMIT settingWanted(argument);
         break;
     case SetupFix::AddOperator:
         addOperator(argument);

@@ -23,6 +23,7 @@ public:
 Q_SIGNALS:
     void connectWanted(const QString &provider);
     void keyStoreChosen(const QString &name);
+    void settingWanted(const QString &path); ///< of the selected item
 
 private:
     void applyAtSite(SetupFix fix, const QString &argument, const SiteRequest &site);

@@ -221,7 +221,7 @@ Async<SetupCheck> scanAddresses(ClusterPointer cluster, std::stop_token stop)
                          "network has other addresses, edit them.")
                     .arg(network.gateway->toString(), network.cidr.toString()),
                 {SetupFix::EditItem, SetupFix::CheckAgain},
-                networkPath(key)};
+                networkPath(key) + u".cidr"_s};
         }
     }
     if (check.rows.isEmpty()) {
@@ -238,7 +238,7 @@ Async<SetupCheck> scanAddresses(ClusterPointer cluster, std::stop_token stop)
             hasVlan ? SetupState::Warning : SetupState::Ready, // the switch cannot be checked
             networksText(cluster->castle),
             {SetupFix::EditItem},
-            networkPath(hasVlan ? withVlan.key() : networks.keys().value(0))};
+            networkPath(hasVlan ? withVlan.key() : networks.keys().value(0)) + u".cidr"_s};
     }
     co_return check;
 }

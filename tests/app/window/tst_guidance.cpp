@@ -12,24 +12,24 @@
 #include "backends/engine/workflow/deployedsnapshot.h"
 #include "model/plan/planner.h"
 #include "model/preview/preview.h"
-#include "qml/canvas/models/examples.h"
+#include "tests/app/window/examplewindow.h"
 #include "tests/support/madeupnews.h"
-#include "tests/support/panels.h"
 #include "tests/support/places.h"
 #include "tests/support/says.h"
-#include "tests/support/windowstage.h"
 
 #include <QApplication>
 #include <QComboBox>
 #include <QFileDialog>
 #include <QLabel>
 #include <QLineEdit>
+#include <QPlainTextEdit>
 #include <QPushButton>
 #include <QScrollArea>
 #include <QScrollBar>
 #include <QSignalSpy>
 #include <QTabBar>
 #include <QTest>
+#include <QTextBlock>
 #include <QTreeView>
 
 namespace tst_guidance {
@@ -37,23 +37,10 @@ namespace tst_guidance {
 using namespace castello;
 using namespace Qt::StringLiterals;
 
-class TestGuidance : public QObject
+class TestGuidance : public QObject, test::ExampleWindow
 {
     Q_OBJECT
 
-    std::optional<test::WindowStage> m_stage;
-
-    template <class T = QWidget>
-    [[nodiscard]] T *find(const char *name) const
-    {
-        return m_stage->window->findChild<T *>(QLatin1StringView(name));
-    }
-    [[nodiscard]] Workspace &workspace() const { return *m_stage->window->workspace(); }
-    [[nodiscard]] Workbench *workbench() const { return find<Workbench>("workbench"); }
-    void set(const QString &path, const QString &value)
-    {
-        QVERIFY(workspace().session.change({path, {{path, value}}}));
-    }
     [[nodiscard]] QString firstHit(const QString &typed)
     {
         const ActionRegistry *actions = m_stage->window->actionRegistry();
@@ -65,13 +52,7 @@ class TestGuidance : public QObject
 
 private Q_SLOTS:
     void initTestCase() { applyStyle(*qApp); }
-    void init()
-    {
-        m_stage.emplace();
-        QVERIFY(!m_stage->open(test::contentOf(exampleFile(kFirstExample))).isEmpty());
-        QVERIFY(QTest::qWaitForWindowActive(m_stage->window.get()));
-        QVERIFY(test::waitForPanels(m_stage->window.get()));
-    }
+    void init() { openExample(); }
     void cleanup() { m_stage.reset(); }
 
     void exampleValuesOfASavedCastleAreProblemsOnlyAtARealTarget()
@@ -80,55 +61,6 @@ private Q_SLOTS:
         QCOMPARE(find<QPushButton>("problemCount")->text().left(2), u"0 "_s);
         workspace().access.setPlace(Place::Providers);
         QCOMPARE(find<QPushButton>("problemCount")->text().left(2), u"6 "_s);
-    }
-
-    void theChecklistNamesExampleValuesAndLeadsToThem()
-    {
-        workspace().access.setPlace(Place::Providers);
-        workbench()->setMode(Workbench::Mode::Setup);
-        QTRY_VERIFY(find("setup.file.problems"));
-        CASTELLO_SAYS(find("setup.file.problems")->accessibleDescription(), u"6 example value");
-        workspace().selection.reveal(u"apps.blog"_s);
-        QCOMPARE(workbench()->mode(), Workbench::Mode::Design);
-    }
-
-    void oneDomainReplacesEveryExampleHostInOneEdit()
-    {
-        DocumentSession &session = workspace().session;
-        const QByteArray before = session.text();
-        workspace().access.setPlace(Place::Providers);
-        workbench()->setMode(Workbench::Mode::Setup);
-        QTRY_VERIFY(find("setup.file.domain"));
-        find<QPushButton>("setup.file.domain")->click();
-        find<QLineEdit>("ownDomain")->setText(u"tazlab.net"_s);
-        find<QLineEdit>("ownEmail")->setText(u"me"_s);
-        find<QPushButton>("formAccept")->click();
-        CASTELLO_SAYS(find<QLabel>("formError")->text(), u"not an e-mail address");
-        QCOMPARE(session.text(), before);
-        find<QLineEdit>("ownEmail")->setText(u"me@tazlab.net"_s);
-        find<QPushButton>("formAccept")->click();
-        QCOMPARE(session.text(),
-            QByteArray(before)
-                .replace("you@example", "me@example")
-                .replace("example.org", "tazlab.net"));
-        QTRY_VERIFY(!find("setup.file.domain"));
-        CASTELLO_SAYS(find("setup.file.problems")->accessibleDescription(),
-            u": backup target, application image.");
-        session.undoStack()->undo();
-        QCOMPARE(session.text(), before);
-    }
-
-    void theChecklistReturnsToAnUnfinishedCastleFile()
-    {
-        workspace().access.setPlace(Place::Providers);
-        workbench()->setMode(Workbench::Mode::Setup);
-        QTRY_VERIFY(find("setup.provider.connect"));
-        find<QPushButton>("setup.provider.connect")->click();
-        find<QDialog>("providerDialog")->reject();
-        workbench()->setMode(Workbench::Mode::Design);
-        set(u"apps.blog.replicas"_s, u"3"_s);
-        workbench()->setMode(Workbench::Mode::Setup);
-        QTRY_COMPARE(m_stage->window->focusWidget()->objectName(), u"setup.file.save"_s);
     }
 
     void undoDeselectsTheItemThatItRemoves()
@@ -180,16 +112,6 @@ private Q_SLOTS:
         QCOMPARE(focusedText(), values.at((email + 1) % values.size()));
     }
 
-    void theProblemsStayOpenWhenOneLeadsOutOfTheChecklist()
-    {
-        workspace().access.setPlace(Place::Providers);
-        workbench()->setMode(Workbench::Mode::Setup);
-        workbench()->goTo(u"problems"_s);
-        m_stage->window->actionRegistry()->action(u"castle.nextProblem"_s)->trigger();
-        QCOMPARE(workbench()->mode(), Workbench::Mode::Design);
-        QVERIFY(find("problems")->isVisible());
-    }
-
     void anotherItemDoesNotMoveTheFocusToAButton()
     {
         workspace().selection.select(u"components.certManager"_s);
@@ -233,35 +155,43 @@ private Q_SLOTS:
         QCOMPARE(messages->findChild<QWidget *>(u"note"_s), nullptr);
     }
 
-    void aMessageCoversNothingOfTheChecklist()
+    void aShortMessageCoversNeitherTheCanvasNorThePanelBelowIt()
     {
-        workspace().access.setPlace(Place::Providers);
-        workbench()->setMode(Workbench::Mode::Setup);
+        m_stage->window->resize(1366, 768);
+        workbench()->reveal(u"drills"_s);
+        QTRY_COMPARE(areaOf(workbench()->canvas()).left(), 0); // the sidebar's divider is gone
+        const QRect canvas = areaOf(workbench()->canvas());
         auto *messages = m_stage->window->findChild<MessageArea *>();
         messages->post({u"note"_s, Message::Kind::Success, u"Saved."_s, {}});
-        const auto topOf
-            = [this](const QWidget *it) { return it->mapTo(m_stage->window.get(), QPoint()).y(); };
-        QTRY_VERIFY(messages->height() > 0
-            && topOf(find("setup")) + find("setup")->height() <= topOf(messages));
-        workbench()->setMode(Workbench::Mode::Design);
-        QCOMPARE(workbench()->center()->contentsMargins(), QMargins());
+        QTRY_VERIFY(messages->height() > 0 && !areaOf(find("drills")).intersects(areaOf(messages)));
+        QVERIFY(!canvas.intersects(areaOf(messages)));
+        QCOMPARE(areaOf(workbench()->canvas()), canvas);
+
+        messages->post({u"note"_s, Message::Kind::Error, u"It failed.\n"_s.repeated(8), {}});
+        QTRY_VERIFY(canvas.contains(areaOf(messages))); // the panel would have no room left
+        QCOMPARE(workbench()->bottomPanel()->contentsMargins(), QMargins());
     }
 
-    void theChecklistStaysWhereItWasScrolledWhenAMessageLeaves()
+    void theFocusStaysInTheInspectorWhenUndoHidesTheOutlook()
     {
-        workspace().access.setPlace(Place::Providers);
-        m_stage->window->resize(1366, 600);
-        workbench()->setMode(Workbench::Mode::Setup);
-        QTRY_COMPARE(m_stage->window->focusWidget()->objectName(), u"setup.file.save"_s);
-        auto *messages = m_stage->window->findChild<MessageArea *>();
-        const int height = find("setup")->height();
-        messages->post({u"note"_s, Message::Kind::Success, u"Saved."_s, {}});
-        QTRY_VERIFY(find("setup")->height() < height);
-        QScrollBar *bar = find("setup")->findChild<QScrollArea *>()->verticalScrollBar();
-        bar->setValue(200);
-        messages->dismiss(u"note"_s);
-        QTRY_COMPARE(find("setup")->height(), height);
-        QCOMPARE(bar->value(), 200);
+        set(u"apps.blog.replicas"_s, u"3"_s);
+        find("inspector")->findChild<QWidget *>(u"deployOutlook"_s)->show(); // as if deployed
+        auto *plan = find("inspector")->findChild<QWidget *>(u"planButton"_s);
+        QVERIFY(plan->isVisible());
+        plan->setFocus();
+        workspace().session.undoStack()->undo();
+        QCOMPARE(m_stage->window->focusWidget(), find("inspectorPagesTabs"));
+    }
+
+    void theCursorFollowsTheItemThatTheCastleFileScrollsTo()
+    {
+        workbench()->reveal(u"text"_s);
+        auto *editor = find<QPlainTextEdit>("textEditor");
+        editor->clearFocus();
+        workspace().selection.select(u"apps.wiki"_s);
+        CASTELLO_SAYS(editor->textCursor().block().text(), u"wiki:");
+        CASTELLO_SAYS(find<QLabel>("textPlace")->text(),
+            u"Line %1,"_s.arg(editor->textCursor().blockNumber() + 1));
     }
 
     void qtsFileDialogShowsWholeSizesTypesAndDates()
@@ -276,15 +206,6 @@ private Q_SLOTS:
             const QModelIndex cell = files->model()->index(0, column, files->rootIndex());
             QTRY_VERIFY(files->columnWidth(column) >= files->sizeHintForIndex(cell).width());
         }
-    }
-
-    void aRepositoryUrlThatBreaksTheCastleIsRefused()
-    {
-        Q_EMIT workbench()->fixWanted(SetupFix::EditRepository, u"workloads"_s);
-        find<QLineEdit>("repositoryUrl")->setText(u"https://127.0.0.1:1/homelab.git"_s);
-        find<QPushButton>("formAccept")->click();
-        CASTELLO_SAYS(find<QLabel>("formError")->text(), u"Use an ssh:// URL");
-        QVERIFY(!workspace().session.isModified());
     }
 
     void theInspectorLeadsBackToTheCastle()
@@ -458,30 +379,6 @@ private Q_SLOTS:
         find("field.name")->setFocus();
         QTest::keyClick(QApplication::focusWidget(), Qt::Key_Backtab);
         QCOMPARE(QApplication::focusWidget()->objectName(), u"inspectorPagesTabs"_s);
-    }
-
-    void theChecklistOpensOnItsNextStep()
-    {
-        workspace().access.setPlace(Place::Providers);
-        set(u"apps.blog.replicas"_s, u"3"_s);
-        workbench()->setMode(Workbench::Mode::Setup);
-        QTRY_COMPARE(QApplication::focusWidget()->objectName(), u"setup.file.save"_s);
-    }
-
-    void theChecklistSavesItsOwnEditsAndNoOthers()
-    {
-        DocumentSession &session = workspace().session;
-        set(u"metadata.id"_s, u"5f0c7d0e-8f5b-4c53-9d55-0d6f3f1c2a77"_s);
-        m_stage->window->actionRegistry()->action(u"file.save"_s)->trigger();
-        QTRY_VERIFY(!session.isModified());
-        workbench()->setMode(Workbench::Mode::Setup);
-        set(u"apps.blog.replicas"_s, u"3"_s);
-        QTRY_VERIFY(!session.isModified());
-        const QByteArray saved = test::contentOf(session.path());
-        QCOMPARE(saved, session.text());
-        session.undoStack()->undo();
-        QCoreApplication::processEvents(); // a save would be queued
-        QCOMPARE(test::contentOf(session.path()), saved);
     }
 
     void onlyAProblemOfTheProviderOffersToConnect()
