@@ -600,6 +600,10 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
         <comment>undo</comment>
         <translation type="unfinished"></translation>
     </message>
+    <message>
+        <source>Drag the blue dot to connect it to another item.</source>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
     <name>castello::CastleMonitor</name>
@@ -1521,6 +1525,45 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
     </message>
     <message>
         <source>Event details</source>
+        <translation type="unfinished"></translation>
+    </message>
+</context>
+<context>
+    <name>castello::ExampleValuesDialog</name>
+    <message>
+        <source>Your own values</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>These replace the example values in the castle file. An empty field changes nothing.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Use these values</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Domain</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>It replaces the example domain in %1. You create the DNS records yourself.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Your e-mail address, for Let’s Encrypt</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Backup target</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Container image of %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Replace the example values</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -4367,11 +4410,11 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Trust the server&apos;s CA, so that &amp;you need not confirm its next certificate</source>
+        <source>The disk storage %1 has %2 free.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>The disk storage %1 has %2 free.</source>
+        <source>For this server only, also trust its CA, so that &amp;you need not confirm a renewal</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -6841,10 +6884,6 @@ Runs after: %2</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>This castle needs an SSH URL, because Flux pushes each new version of its website.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>For an HTTPS URL, the checklist asks for a token.</source>
         <translation type="unfinished"></translation>
     </message>
@@ -6865,27 +6904,7 @@ Runs after: %2</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Your domain</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Your domain replaces the example domain in these host names: %1. You create their DNS records yourself.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Use this domain</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Domain</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Your e-mail address, for Let’s Encrypt</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Set the domain</source>
+        <source>This castle needs an SSH URL, because Flux also writes to this repository: it records each new version of the website.</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -7024,10 +7043,6 @@ Runs after: %2</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Castello pushes to these repositories. Flux pulls the workloads.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>Secrets are saved in the key store, never in the castle file.</source>
         <translation type="unfinished"></translation>
     </message>
@@ -7080,10 +7095,6 @@ Runs after: %2</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Talos images…</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>You can deploy now, but read the warnings below first.</source>
         <translation type="unfinished"></translation>
     </message>
@@ -7100,7 +7111,19 @@ Runs after: %2</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Enter your domain…</source>
+        <source>Enter your values…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Upload the image…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Could not check</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Flux deploys the workloads repository. The infrastructure repository holds the castle&apos;s files, with the secrets encrypted.</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -7155,6 +7178,10 @@ Runs after: %2</source>
             <numerusform>The castle still has %n example value: %1.</numerusform>
             <numerusform>The castle still has %n example values: %1.</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>Saved as %1. The steps below save their changes at once.</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -7217,6 +7244,10 @@ Runs after: %2</source>
     </message>
     <message>
         <source>Set up</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Last check: %1</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -11120,10 +11151,6 @@ Runs after: %2</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Set up the age key and the Git repositories first.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>%1 holds no private key. Delete the file, and create the key again.</source>
         <translation type="unfinished"></translation>
     </message>
@@ -11165,10 +11192,6 @@ Runs after: %2</source>
     </message>
     <message>
         <source>The age key could not be read back from %1. Choose another drive.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>The key store has no credentials for %1.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -12997,10 +13020,6 @@ Runs after: %2</source>
     </message>
     <message>
         <source>these machines run a Talos version other than %1, and this plan does not upgrade them: %2. “%3” upgrades the first of them</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>no volumes are listed in %1, so there are no backups to restore and all volumes start empty</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -19051,10 +19070,6 @@ Runs after: %2</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>The backup of your age key was verified on %1. It is in the file %2</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>AWS cannot find the resource for the operation %1: it was deleted, or is too new to be visible. Plan again in a minute.</source>
         <translation type="unfinished"></translation>
     </message>
@@ -19971,10 +19986,6 @@ Runs after: %2</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Your secrets are stored in %1.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>Your switch must carry VLAN %1 between the hosts; otherwise, change or remove the network “%2”.</source>
         <translation type="unfinished"></translation>
     </message>
@@ -19992,11 +20003,6 @@ Runs after: %2</source>
     </message>
     <message>
         <source>Enter a domain that you own, such as mydomain.net, without https:// or a path.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>The Image Factory could not be queried: %1
-A deploy needs its Talos image. Restore the connection, or upload the image from a file.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -20030,6 +20036,47 @@ A deploy needs its Talos image. Restore the connection, or upload the image from
     </message>
     <message>
         <source>This image is missing on %1:</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Placeholder until you publish</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>all volumes start empty, because no earlier backup is on record (Castello records backups in %1)</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The Image Factory could not be queried: %1.
+A deploy needs its Talos image. Restore the connection, or upload the image from a file.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The backup %2 was verified on %1. It is not encrypted, so keep it on another device.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Set up the workloads repository first.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Set up the age key first.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Connect to your server. The castle names %1, for which the key store has no credentials.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Castello stores your secrets in %1.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>VMs: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Copy its URL</source>
         <translation type="unfinished"></translation>
     </message>
 </context>

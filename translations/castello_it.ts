@@ -602,6 +602,10 @@ Non invia a nessuno informazioni su di te. Licenza: Apache 2.0.</translation>
         <comment>undo</comment>
         <translation>Disponi automaticamente</translation>
     </message>
+    <message>
+        <source>Drag the blue dot to connect it to another item.</source>
+        <translation>Trascina il punto blu per collegarlo a un altro elemento.</translation>
+    </message>
 </context>
 <context>
     <name>castello::CastleMonitor</name>
@@ -1524,6 +1528,45 @@ Non invia a nessuno informazioni su di te. Licenza: Apache 2.0.</translation>
     <message>
         <source>Event details</source>
         <translation>Dettagli dell’evento</translation>
+    </message>
+</context>
+<context>
+    <name>castello::ExampleValuesDialog</name>
+    <message>
+        <source>Your own values</source>
+        <translation>I tuoi valori</translation>
+    </message>
+    <message>
+        <source>These replace the example values in the castle file. An empty field changes nothing.</source>
+        <translation>Sostituiscono i valori di esempio nel file del castello. Un campo vuoto non cambia nulla.</translation>
+    </message>
+    <message>
+        <source>Use these values</source>
+        <translation>Usa questi valori</translation>
+    </message>
+    <message>
+        <source>Domain</source>
+        <translation>Dominio</translation>
+    </message>
+    <message>
+        <source>It replaces the example domain in %1. You create the DNS records yourself.</source>
+        <translation>Sostituisce il dominio di esempio in %1. I record DNS li crei tu.</translation>
+    </message>
+    <message>
+        <source>Your e-mail address, for Let’s Encrypt</source>
+        <translation>Il tuo indirizzo e-mail, per Let’s Encrypt</translation>
+    </message>
+    <message>
+        <source>Backup target</source>
+        <translation>Destinazione dei backup</translation>
+    </message>
+    <message>
+        <source>Container image of %1</source>
+        <translation>Immagine del container di %1</translation>
+    </message>
+    <message>
+        <source>Replace the example values</source>
+        <translation>Sostituisci i valori di esempio</translation>
     </message>
 </context>
 <context>
@@ -4371,12 +4414,12 @@ Non invia a nessuno informazioni su di te. Licenza: Apache 2.0.</translation>
         <translation>3  Host, storage e reti da usare</translation>
     </message>
     <message>
-        <source>Trust the server&apos;s CA, so that &amp;you need not confirm its next certificate</source>
-        <translation>Fidati della CA del ser&amp;ver, e quindi anche del suo prossimo certificato</translation>
-    </message>
-    <message>
         <source>The disk storage %1 has %2 free.</source>
         <translation>Lo storage dei dischi %1 ha %2 liberi.</translation>
+    </message>
+    <message>
+        <source>For this server only, also trust its CA, so that &amp;you need not confirm a renewal</source>
+        <translation>Solo per questo ser&amp;ver, fidati anche della sua CA, per non dover confermare un rinnovo</translation>
     </message>
 </context>
 <context>
@@ -6848,10 +6891,6 @@ Viene eseguito dopo: %2</translation>
         <translation>Crea prima il repository sul tuo host Git; può essere vuoto. Un URL SSH usa il tuo ssh-agent o le chiavi in ~/.ssh.</translation>
     </message>
     <message>
-        <source>This castle needs an SSH URL, because Flux pushes each new version of its website.</source>
-        <translation>Questo castello richiede un URL SSH, perché Flux esegue il push di ogni nuova versione del sito.</translation>
-    </message>
-    <message>
         <source>For an HTTPS URL, the checklist asks for a token.</source>
         <translation>Per un URL HTTPS, la lista di configurazione chiede un token.</translation>
     </message>
@@ -6872,28 +6911,8 @@ Viene eseguito dopo: %2</translation>
         <translation>File nuovo o esistente</translation>
     </message>
     <message>
-        <source>Your domain</source>
-        <translation>Il tuo dominio</translation>
-    </message>
-    <message>
-        <source>Your domain replaces the example domain in these host names: %1. You create their DNS records yourself.</source>
-        <translation>Il tuo dominio sostituisce il dominio di esempio in questi nomi host: %1. I relativi record DNS vanno creati da te.</translation>
-    </message>
-    <message>
-        <source>Use this domain</source>
-        <translation>Usa questo dominio</translation>
-    </message>
-    <message>
-        <source>Domain</source>
-        <translation>Dominio</translation>
-    </message>
-    <message>
-        <source>Your e-mail address, for Let’s Encrypt</source>
-        <translation>Il tuo indirizzo e-mail, per Let’s Encrypt</translation>
-    </message>
-    <message>
-        <source>Set the domain</source>
-        <translation>Imposta il dominio</translation>
+        <source>This castle needs an SSH URL, because Flux also writes to this repository: it records each new version of the website.</source>
+        <translation>Questo castello richiede un URL SSH, perché Flux scrive anche in questo repository: vi registra ogni nuova versione del sito.</translation>
     </message>
 </context>
 <context>
@@ -7031,10 +7050,6 @@ Viene eseguito dopo: %2</translation>
         <translation>La chiave age decifra tutti i segreti del cluster.</translation>
     </message>
     <message>
-        <source>Castello pushes to these repositories. Flux pulls the workloads.</source>
-        <translation>Castello fa il push in questi repository. Flux scarica i workload.</translation>
-    </message>
-    <message>
         <source>Secrets are saved in the key store, never in the castle file.</source>
         <translation>I segreti sono salvati nell&apos;archivio delle chiavi, mai nel file del castello.</translation>
     </message>
@@ -7087,10 +7102,6 @@ Viene eseguito dopo: %2</translation>
         <translation>Usa un file cifrato…</translation>
     </message>
     <message>
-        <source>Talos images…</source>
-        <translation>Immagini Talos…</translation>
-    </message>
-    <message>
         <source>You can deploy now, but read the warnings below first.</source>
         <translation>Puoi eseguire il deploy, ma leggi prima gli avvisi qui sotto.</translation>
     </message>
@@ -7107,8 +7118,20 @@ Viene eseguito dopo: %2</translation>
         <translation>La Image Factory crea l&apos;immagine da cui si avviano le macchine.</translation>
     </message>
     <message>
-        <source>Enter your domain…</source>
-        <translation>Inserisci il tuo dominio…</translation>
+        <source>Enter your values…</source>
+        <translation>Inserisci i tuoi valori…</translation>
+    </message>
+    <message>
+        <source>Upload the image…</source>
+        <translation>Carica l&apos;immagine…</translation>
+    </message>
+    <message>
+        <source>Could not check</source>
+        <translation>Controllo impossibile</translation>
+    </message>
+    <message>
+        <source>Flux deploys the workloads repository. The infrastructure repository holds the castle&apos;s files, with the secrets encrypted.</source>
+        <translation>Flux applica il repository dei workload. Il repository dell&apos;infrastruttura contiene i file del castello, con i segreti cifrati.</translation>
     </message>
 </context>
 <context>
@@ -7162,6 +7185,10 @@ Viene eseguito dopo: %2</translation>
             <numerusform>Il castello ha ancora %n valore di esempio: %1.</numerusform>
             <numerusform>Il castello ha ancora %n valori di esempio: %1.</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>Saved as %1. The steps below save their changes at once.</source>
+        <translation>Salvato come %1. I passi seguenti salvano subito le loro modifiche.</translation>
     </message>
 </context>
 <context>
@@ -7225,6 +7252,10 @@ Viene eseguito dopo: %2</translation>
     <message>
         <source>Set up</source>
         <translation>Configura</translation>
+    </message>
+    <message>
+        <source>Last check: %1</source>
+        <translation>All&apos;ultimo controllo, %1</translation>
     </message>
 </context>
 <context>
@@ -11129,10 +11160,6 @@ Viene eseguito dopo: %2</translation>
         <translation>%1: accesso in lettura e scrittura.</translation>
     </message>
     <message>
-        <source>Set up the age key and the Git repositories first.</source>
-        <translation>Configura prima la chiave age e i repository Git.</translation>
-    </message>
-    <message>
         <source>%1 holds no private key. Delete the file, and create the key again.</source>
         <translation>%1 non contiene una chiave privata. Elimina il file e crea di nuovo la chiave.</translation>
     </message>
@@ -11175,10 +11202,6 @@ Viene eseguito dopo: %2</translation>
     <message>
         <source>The age key could not be read back from %1. Choose another drive.</source>
         <translation>Impossibile rileggere la chiave age da %1. Scegli un&apos;altra unità.</translation>
-    </message>
-    <message>
-        <source>The key store has no credentials for %1.</source>
-        <translation>L&apos;archivio delle chiavi non ha credenziali per %1.</translation>
     </message>
     <message>
         <source>%1 accepts the credentials.</source>
@@ -13007,10 +13030,6 @@ Viene eseguito dopo: %2</translation>
     <message>
         <source>these machines run a Talos version other than %1, and this plan does not upgrade them: %2. “%3” upgrades the first of them</source>
         <translation>queste macchine eseguono una versione di Talos diversa da %1, e questo piano non le aggiorna: %2. “%3” aggiorna la prima</translation>
-    </message>
-    <message>
-        <source>no volumes are listed in %1, so there are no backups to restore and all volumes start empty</source>
-        <translation>in %1 non è elencato alcun volume, quindi non ci sono backup da ripristinare e tutti i volumi partono vuoti</translation>
     </message>
     <message>
         <source>the cluster&apos;s volumes could not be listed now; the deploy checks again, restores only the missing volumes, and never overwrites an existing volume</source>
@@ -19061,10 +19080,6 @@ Viene eseguito dopo: %2</translation>
         <translation>Backup chiave age</translation>
     </message>
     <message>
-        <source>The backup of your age key was verified on %1. It is in the file %2</source>
-        <translation>Il backup della tua chiave age è stato verificato il %1. Si trova nel file %2</translation>
-    </message>
-    <message>
         <source>AWS cannot find the resource for the operation %1: it was deleted, or is too new to be visible. Plan again in a minute.</source>
         <translation>AWS non trova la risorsa per l’operazione %1: è stata eliminata, oppure è troppo recente per essere visibile. Rifai il piano tra un minuto.</translation>
     </message>
@@ -19981,10 +19996,6 @@ Viene eseguito dopo: %2</translation>
         <translation>questo computer non raggiunge factory.talos.dev</translation>
     </message>
     <message>
-        <source>Your secrets are stored in %1.</source>
-        <translation>Posizione dei tuoi segreti: %1.</translation>
-    </message>
-    <message>
         <source>Your switch must carry VLAN %1 between the hosts; otherwise, change or remove the network “%2”.</source>
         <translation>Il tuo switch deve trasportare la VLAN %1 tra gli host; altrimenti modifica o rimuovi la rete “%2”.</translation>
     </message>
@@ -20003,12 +20014,6 @@ Viene eseguito dopo: %2</translation>
     <message>
         <source>Enter a domain that you own, such as mydomain.net, without https:// or a path.</source>
         <translation>Inserisci un dominio di tua proprietà, come miodominio.net, senza https:// né percorso.</translation>
-    </message>
-    <message>
-        <source>The Image Factory could not be queried: %1
-A deploy needs its Talos image. Restore the connection, or upload the image from a file.</source>
-        <translation>Impossibile interrogare la Image Factory: %1
-Un deploy richiede la sua immagine di Talos. Ripristina la connessione, oppure carica l’immagine da un file.</translation>
     </message>
     <message>
         <source>Longhorn does not use that network.</source>
@@ -20042,6 +20047,48 @@ Un deploy richiede la sua immagine di Talos. Ripristina la connessione, oppure c
     <message>
         <source>This image is missing on %1:</source>
         <translation>Questa immagine manca su %1:</translation>
+    </message>
+    <message>
+        <source>Placeholder until you publish</source>
+        <translation>Segnaposto finché non pubblichi</translation>
+    </message>
+    <message>
+        <source>all volumes start empty, because no earlier backup is on record (Castello records backups in %1)</source>
+        <translation>tutti i volumi partono vuoti, perché non risulta alcun backup precedente (Castello registra i backup in %1)</translation>
+    </message>
+    <message>
+        <source>The Image Factory could not be queried: %1.
+A deploy needs its Talos image. Restore the connection, or upload the image from a file.</source>
+        <translation>Impossibile interrogare la Image Factory: %1.
+Un deploy richiede la sua immagine di Talos. Ripristina la connessione, oppure carica l’immagine da un file.</translation>
+    </message>
+    <message>
+        <source>The backup %2 was verified on %1. It is not encrypted, so keep it on another device.</source>
+        <translation>La copia %2 è stata verificata il %1. Non è cifrata, quindi conservala su un altro dispositivo.</translation>
+    </message>
+    <message>
+        <source>Set up the workloads repository first.</source>
+        <translation>Configura prima il repository dei workload.</translation>
+    </message>
+    <message>
+        <source>Set up the age key first.</source>
+        <translation>Configura prima la chiave age.</translation>
+    </message>
+    <message>
+        <source>Connect to your server. The castle names %1, for which the key store has no credentials.</source>
+        <translation>Collegati al tuo server. Il castello indica %1, per cui l&apos;archivio delle chiavi non ha credenziali.</translation>
+    </message>
+    <message>
+        <source>Castello stores your secrets in %1.</source>
+        <translation>Posizione dei tuoi segreti: %1.</translation>
+    </message>
+    <message>
+        <source>VMs: %1</source>
+        <translation>VM: %1</translation>
+    </message>
+    <message>
+        <source>Copy its URL</source>
+        <translation>Copia l&apos;URL</translation>
     </message>
 </context>
 <context>

@@ -2,7 +2,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/run/setupstatus.h"
 
-#include "model/edit/owndomain.h"
 #include "model/validate/obstacles.h"
 
 #include <QDir>
@@ -21,9 +20,13 @@ QString kindsOfExamples(const QList<Diagnostic> &examples)
         {u"certificate-email"_s, SetupStatus::tr("e-mail address")},
         {u"certificate-host"_s, SetupStatus::tr("host name")},
     };
-    QStringList kinds;
+    QStringList all;
     for (const Diagnostic &example : examples) {
-        kinds << kindOfRule.value(example.rule, example.subject);
+        all << kindOfRule.value(example.rule, example.subject);
+    }
+    QStringList kinds;
+    for (const QString &kind : std::as_const(all)) {
+        kinds << (all.count(kind) > 1 ? u"%1 (%2)"_s.arg(kind).arg(all.count(kind)) : kind);
     }
     kinds.removeDuplicates();
     return kinds.join(u", ");
@@ -89,7 +92,10 @@ SetupCheck SetupStatus::checkCastleFile() const
         row.text = tr(
             "Save the castle in a folder of its own. Its encrypted secrets are stored beside it.");
     } else if (!m_session->isModified()) {
-        row = {{}, SetupState::Ready, QDir::toNativeSeparators(m_session->path())};
+        row = {{},
+            SetupState::Ready,
+            tr("Saved as %1. The steps below save their changes at once.")
+                .arg(QDir::toNativeSeparators(m_session->path()))};
     }
     SetupCheck check {SetupTopic::CastleFile, {row}};
     if (const int errors = countObstacles(m_session->diagnostics(), Plan::Purpose::Deploy)) {
@@ -105,10 +111,7 @@ SetupCheck SetupStatus::checkCastleFile() const
             SetupState::Warning,
             tr("The castle still has %n example value(s): %1.", nullptr, int(examples.size()))
                 .arg(kindsOfExamples(examples)),
-            {SetupFix::ShowProblems}};
-        if (!exampleHostsOf(m_session->castle()).isEmpty()) {
-            check.rows.last().fixes.prepend(SetupFix::EnterDomain);
-        }
+            {SetupFix::ReplaceExamples, SetupFix::ShowProblems}};
     }
     return check;
 }

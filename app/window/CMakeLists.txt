@@ -30,6 +30,7 @@ target_sources(castello_window PRIVATE
     commands/panelcommands.cpp
     commands/runcommands.cpp
     commands/secretcommands.cpp
+    commands/examplevaluesdialog.cpp
     commands/setupfixes.cpp
     commands/snapshotcommand.cpp
     commands/subjectcommands.cpp

@@ -180,6 +180,14 @@ void MainWindow::connectParts()
     connect(run, &RunController::runStarted, this, &MainWindow::rememberCastle);
     connect(run, &RunController::runStarted, m_guard, &FileGuard::putAside);
     connect(m_runs, &RunCommands::panelWanted, m_workbench, &Workbench::reveal);
+    connect(run, &RunController::runEnded, m_workbench, [this](const RunReport &report) {
+        const bool isSuccess
+            = report.kind == RunReport::Kind::Deployed || report.kind == RunReport::Kind::Destroyed;
+        // The message says the rest, and the canvas gets its room back.
+        if (isSuccess && report.remains.isEmpty() && m_workbench->isShown(u"run"_s)) {
+            m_workbench->conceal(u"run"_s);
+        }
+    });
     connect(m_runs, &RunCommands::diffWanted, m_workbench, [this](const QString &item) {
         m_workspace.selection.select(item);
         m_workbench->setMode(Workbench::Mode::Code);

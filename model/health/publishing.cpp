@@ -140,7 +140,9 @@ HealthItem publishingHealth(
         item.consequence
             = Text::tr("New images of the app %1 are not deployed automatically.").arg(it.app);
     }
-    item.caption = captionOf(it);
+    item.caption = it.isPlaceholder && it.newest.isEmpty() && !item.needsAttention()
+        ? Text::tr("Placeholder until you publish")
+        : captionOf(it);
     item.words = item.words.isEmpty() ? item.caption : item.caption + u" · "_s + item.words;
     return item;
 }

@@ -120,8 +120,8 @@ void addRestores(PlanDraft &draft)
         draft.plan.notes.append(displacedNote(draft.castle, volume, draft.world.scope));
     }
     if (draft.ownership.ours.isEmpty() && seen.list.volumes.isEmpty()) {
-        draft.plan.notes.append(Text::tr("no volumes are listed in %1, so there are no backups to "
-                                         "restore and all volumes start empty")
+        draft.plan.notes.append(Text::tr("all volumes start empty, because no earlier backup is on "
+                                         "record (Castello records backups in %1)")
                 .arg(ownFile(draft.castle, kVolumeListFile)));
     }
     const StepId kubernetes = stepId(StepKind::AwaitKubernetes, castle);

@@ -41,17 +41,9 @@ Item {
             height: width
             objectName: "connector"
             radius: width / 2
-            width: root.viewport.zoom < 0.6 ? 12 : 16
+            width: root.viewport.zoom < 0.6 ? 12 : 14
             x: middle.x - width / 2
             y: middle.y - height / 2
-
-            MarkInk {
-                anchors.centerIn: parent
-                color: Theme.onAccent
-                height: width
-                mark: MarkInk.Plus
-                width: parent.width / 2
-            }
         }
     }
 

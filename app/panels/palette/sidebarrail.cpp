@@ -56,7 +56,9 @@ SidebarRail::SidebarRail(SetupStatus *setup, QAction *openSetup)
         } else if (setup->lastProgress().isEmpty()) { // after an edit, the last count stays
             checklist->setText(tr("Set up"));
         }
-        checklist->setToolTip(setup->title());
+        checklist->setToolTip(setup->isChecked() || setup->lastProgress().isEmpty()
+                ? setup->title()
+                : tr("Last check: %1").arg(setup->lastProgress()));
         checklist->setAccessibleDescription(setup->title());
     };
     showProgress();

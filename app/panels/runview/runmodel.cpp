@@ -272,10 +272,11 @@ QString RunModel::timeText(const StepRecord &record) const
     if (state == StepState::Waiting || state == StepState::Blocked || state == StepState::Skipped) {
         return {};
     }
-    const QString elapsed = durationText(m_progress.elapsed(record, now()));
-    return state == StepState::Running ? tr("%1 of ~%2", "elapsed of expected: about")
-                                             .arg(elapsed, durationText(record.step.expected))
-                                       : elapsed;
+    const auto elapsed = m_progress.elapsed(record, now());
+    return state == StepState::Running && elapsed <= record.step.expected
+        ? tr("%1 of ~%2", "elapsed of expected: about")
+              .arg(durationText(elapsed), durationText(record.step.expected))
+        : durationText(elapsed);
 }
 
 QVariant RunModel::headerData(int section, Qt::Orientation orientation, int role) const

@@ -72,7 +72,8 @@ TopicLook topicLook(SetupTopic topic)
         return {u"git"_s,
             u"repository"_s,
             SetupPage::tr("Git repositories"),
-            SetupPage::tr("Castello pushes to these repositories. Flux pulls the workloads.")};
+            SetupPage::tr("Flux deploys the workloads repository. The infrastructure repository "
+                          "holds the castle's files, with the secrets encrypted.")};
     case SetupTopic::DeployKey:
         return {u"deployKey"_s,
             u"flux"_s,
@@ -101,14 +102,14 @@ std::pair<QString, QString> fixLook(SetupFix fix, bool isReady)
         return {u"save"_s, SetupPage::tr("Save")};
     case SetupFix::ShowProblems:
         return {u"problems"_s, SetupPage::tr("Show problems")};
-    case SetupFix::EnterDomain:
-        return {u"domain"_s, SetupPage::tr("Enter your domain…")};
+    case SetupFix::ReplaceExamples:
+        return {u"examples"_s, SetupPage::tr("Enter your values…")};
     case SetupFix::UsePassphraseFile:
         return {u"file"_s, SetupPage::tr("Use an encrypted file…")};
     case SetupFix::Connect:
         return {u"connect"_s, isReady ? SetupPage::tr("Change…") : SetupPage::tr("Connect…")};
     case SetupFix::UploadImage:
-        return {u"images"_s, SetupPage::tr("Talos images…")};
+        return {u"images"_s, SetupPage::tr("Upload the image…")};
     case SetupFix::WriteSiteFiles:
         return {u"siteFiles"_s, SetupPage::tr("Write the Hugo files…")};
     case SetupFix::EditItem:
@@ -141,11 +142,14 @@ std::pair<QString, QString> fixLook(SetupFix fix, bool isReady)
 constexpr std::array kSetupTones {
     Tone::Ok, Tone::Warning, Tone::Neutral, Tone::Neutral, Tone::Error};
 
-QLabel *newStatePill(SetupState state)
+QLabel *newStatePill(const SetupCheck &check)
 {
+    const SetupState state = check.state();
+    const bool wasTried = std::ranges::any_of(
+        check.rows, [](const SetupRow &row) { return row.fixes.contains(SetupFix::CheckAgain); });
     const QStringList texts {SetupPage::tr("Ready"),
         SetupPage::tr("Ready, with a warning"),
-        SetupPage::tr("Not checked"),
+        wasTried ? SetupPage::tr("Could not check") : SetupPage::tr("Not checked"),
         SetupPage::tr("To do"),
         SetupPage::tr("Failed")};
     return newPill(texts.at(int(state)),
@@ -313,7 +317,7 @@ QWidget *SetupPage::newCard(const SetupCheck &check, bool isNext)
     text->setTextInteractionFlags(Qt::TextSelectableByMouse);
     QLabel *pill = check.topic == SetupTopic::Publishing ? newPill(tr("Reminders, not counted"))
         : check.isOutdated                               ? newPill(tr("Checking…"))
-                                                         : newStatePill(check.state());
+                                                         : newStatePill(check);
     pill->setObjectName(u"setupState."_s + look.name);
     QBoxLayout *head = newRow({new IconView(20, toneIcon(tone)),
                                   new IconView(32, itemTile(look.glyph)),

@@ -4,6 +4,7 @@
 
 #include "app/widgets/confirmation.h"
 #include "app/widgets/formdialog.h"
+#include "app/window/commands/examplevaluesdialog.h"
 #include "app/window/commands/secretcommands.h"
 #include "backends/engine/core/site.h"
 #include "backends/engine/secrets/fluxkeys.h"
@@ -15,7 +16,6 @@
 #include "model/edit/castlechange.h"
 #include "model/edit/itempath.h"
 #include "model/edit/operators.h"
-#include "model/edit/owndomain.h"
 #include "model/generate/flux/imageupdates.h"
 
 #include <QClipboard>
@@ -102,8 +102,8 @@ void SetupFixes::apply(SetupFix fix, const QString &argument)
     case SetupFix::ShowProblems:
         m_actions->action(u"go.problems"_s)->trigger();
         break;
-    case SetupFix::EnterDomain:
-        askForDomain();
+    case SetupFix::ReplaceExamples:
+        askForOwnValues();
         break;
     case SetupFix::UsePassphraseFile:
         askForPassphraseFile();
@@ -248,31 +248,13 @@ QString SetupFixes::tryChange(const DocumentChange &edit, const QString &path)
     return tried.error_or(Error()).message;
 }
 
-void SetupFixes::askForDomain()
+void SetupFixes::askForOwnValues()
 {
-    const Castle before = m_workspace->session.castle();
-    auto *dialog = new FormDialog(m_parent,
-        u"domainDialog"_s,
-        tr("Your domain"),
-        tr("Your domain replaces the example domain in these host names: %1. You create their "
-           "DNS records yourself.")
-            .arg(exampleHostsOf(before).join(u", ")),
-        tr("Use this domain"));
-    QLineEdit *domain = dialog->addField(u"ownDomain"_s, tr("Domain"));
-    domain->setPlaceholderText(u"mydomain.net"_s);
-    const QLineEdit *email = hasExampleEmail(before)
-        ? dialog->addField(u"ownEmail"_s, tr("Your e-mail address, for Let’s Encrypt"))
-        : nullptr;
-    dialog->setCheck([=, this] {
-        auto after = withOwnDomain(before, domain->text());
-        if (!after) {
-            return after.error().message;
-        }
-        if (email != nullptr && !email->text().trimmed().isEmpty()) {
-            after->components.certManager->email = email->text().trimmed();
-        }
-        return tryChange(
-            changeBetween(tr("Set the domain"), before, *after), u"components.certManager.email"_s);
+    auto *dialog = new ExampleValuesDialog(m_workspace->session, m_parent);
+    dialog->setCheck([this, dialog] {
+        const auto change = dialog->change();
+        return change ? tryChange(*change, u"components.certManager.email"_s)
+                      : change.error().message;
     });
     dialog->open();
 }
@@ -287,8 +269,8 @@ void SetupFixes::editRepository(const QString &key)
            "ssh-agent or the keys in ~/.ssh.")
             + u' '
             + (key == u"workloads" && followsImages(before)
-                    ? tr("This castle needs an SSH URL, because Flux pushes each new version of "
-                         "its website.")
+                    ? tr("This castle needs an SSH URL, because Flux also writes to this "
+                         "repository: it records each new version of the website.")
                     : tr("For an HTTPS URL, the checklist asks for a token.")),
         tr("Use and test this URL"));
     QLineEdit *url

@@ -28,7 +28,7 @@ Q_SIGNALS:
 private:
     void applyAtSite(SetupFix fix, const QString &argument, const SiteRequest &site);
     void askForPassphraseFile();
-    void askForDomain();
+    void askForOwnValues();
     /// Edits the castle, unless that leaves an error at `path` or adds one elsewhere. Returns the
     /// reason for a refusal.
     [[nodiscard]] QString tryChange(const DocumentChange &edit, const QString &path);

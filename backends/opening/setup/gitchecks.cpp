@@ -65,7 +65,8 @@ Async<SetupRow> deployKeyRow(SitePointer site, std::stop_token stop)
     GitRemote remote = site->workloads->remote;
     const auto encryption = co_await encryptionOf(site, stop);
     if (!encryption || site->workloadsTrouble || knownHostLines(remote.url).isEmpty()) {
-        row.text = Text::tr("Set up the age key and the Git repositories first.");
+        row.text = encryption ? Text::tr("Set up the workloads repository first.")
+                              : Text::tr("Set up the age key first.");
         co_return row;
     }
     row.state = SetupState::ToDo;

@@ -62,7 +62,8 @@ SetupCheck unreachedProviders(const Castle &castle, const Error &error)
     return {SetupTopic::Provider,
         {{key,
             isMissing ? SetupState::ToDo : SetupState::Failed,
-            isMissing ? Text::tr("The key store has no credentials for %1.")
+            isMissing ? Text::tr("Connect to your server. The castle names %1, for which the key "
+                                 "store has no credentials.")
                             .arg(serverOf(castle.providers.value(key)))
                       : error.toString(),
             {SetupFix::Connect, SetupFix::CheckAgain},
@@ -80,9 +81,10 @@ Async<SetupCheck> checkImageFactory(ClusterPointer cluster, std::stop_token stop
     if (!versions) {
         const bool hasImage = !std::ranges::all_of(cluster->world.images, &QStringList::isEmpty);
         row.state = hasImage ? SetupState::Warning : SetupState::Failed;
-        row.text = Text::tr("The Image Factory could not be queried: %1\nA deploy needs its Talos "
+        const QString reason = imageFactoryFailure(cluster->castle, versions.error());
+        row.text = Text::tr("The Image Factory could not be queried: %1.\nA deploy needs its Talos "
                             "image. Restore the connection, or upload the image from a file.")
-                       .arg(imageFactoryFailure(cluster->castle, versions.error()));
+                       .arg(reason.endsWith(u'.') ? reason.chopped(1) : reason);
         row.fixes = {SetupFix::CheckAgain, SetupFix::UploadImage};
     }
     co_return SetupCheck {SetupTopic::Image, {row}};
@@ -275,7 +277,8 @@ Async<SetupCheck> checkAgeKey(SitePointer site)
     const auto backup = findAgeKeyBackup(recipient);
     check.rows << SetupRow {Text::tr("Age key backup"),
         backup ? SetupState::Ready : SetupState::ToDo,
-        backup ? Text::tr("The backup of your age key was verified on %1. It is in the file %2")
+        backup ? Text::tr("The backup %2 was verified on %1. It is not encrypted, so keep it on "
+                          "another device.")
                      .arg(QLocale().toString(backup->verified, QLocale::ShortFormat),
                          QDir::toNativeSeparators(backup->file))
                : Text::tr("Without a backup, losing this computer means losing the cluster's "
@@ -383,7 +386,7 @@ Async<void> checkSetup(SiteRequest request, ReportCheck report, std::stop_token 
     report({SetupTopic::KeyStore,
         {{{},
             SetupState::Ready,
-            Text::tr("Your secrets are stored in %1.").arg(request.keys->description())}}});
+            Text::tr("Castello stores your secrets in %1.").arg(request.keys->description())}}});
     // The checks that need no network come first.
     const QList<SetupTopic> topics = setupTopicsOf(request.castle);
     CASTELLO_CO_CHECK(reportWhenDone(SetupTopic::AgeKey, checkAgeKey(*site), report));

@@ -30,7 +30,7 @@ enum class SetupState { Ready, Warning, Unchecked, ToDo, Failed };
 enum class SetupFix {
     SaveCastle,
     ShowProblems,
-    EnterDomain,
+    ReplaceExamples,
     UsePassphraseFile,
     Connect, ///< the provider's key
     UploadImage,

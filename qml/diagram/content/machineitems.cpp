@@ -184,8 +184,9 @@ private:
                 sum.memory.count += drawn.machine.memory.count;
             }
         }
-        item.detail
-            = machines.isEmpty() ? Text::tr("No machines") : hardwareText(sum.cores, sum.memory);
+        item.detail = machines.isEmpty()
+            ? Text::tr("No machines")
+            : Text::tr("VMs: %1").arg(hardwareText(sum.cores, sum.memory));
         if (!kind.porting) {
             item.capacity = capacityOf(m_there, live, host, machines);
         } else if (const QString subnet = kind.porting->topology(m_there).subnets.value(host.host);

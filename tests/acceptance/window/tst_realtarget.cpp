@@ -231,7 +231,7 @@ private Q_SLOTS:
         m_user->press(u"providerConnect"_s);
         m_user->press(u"providerImport"_s);
         m_user->waitUntil(u"the scan"_s, [this] { return m_user->see(u"setup.addresses.edit"_s); });
-        expect(u"addresses"_s, u"Not checked"_s); // the gateway is silent
+        expect(u"addresses"_s, u"Could not check"_s); // the gateway is silent
         m_routes->hasRouter = true;
         fix(u"addresses.again"_s);
         expect(u"addresses"_s, u"Ready"_s);

@@ -33,34 +33,49 @@ private Q_SLOTS:
         workbench()->setMode(Workbench::Mode::Setup);
         QTRY_VERIFY(find("setup.file.problems"));
         CASTELLO_SAYS(find("setup.file.problems")->accessibleDescription(), u"6 example value");
+        CASTELLO_SAYS(find("setup.file.problems")->accessibleDescription(), u"host name (3)");
         workspace().selection.reveal(u"apps.blog"_s);
         QCOMPARE(workbench()->mode(), Workbench::Mode::Design);
     }
 
-    void oneDomainReplacesEveryExampleHostInOneEdit()
+    void oneDialogReplacesTheExampleValuesInOneEdit()
     {
         DocumentSession &session = workspace().session;
         const QByteArray before = session.text();
         workspace().access.setPlace(Place::Providers);
         workbench()->setMode(Workbench::Mode::Setup);
-        QTRY_VERIFY(find("setup.file.domain"));
-        find<QPushButton>("setup.file.domain")->click();
+        QTRY_VERIFY(find("setup.file.examples"));
+        find<QPushButton>("setup.file.examples")->click();
         find<QLineEdit>("ownDomain")->setText(u"tazlab.net"_s);
-        find<QLineEdit>("ownEmail")->setText(u"me"_s);
+        find<QLineEdit>("own.components.certManager.email")->setText(u"me"_s);
         find<QPushButton>("formAccept")->click();
         CASTELLO_SAYS(find<QLabel>("formError")->text(), u"not an e-mail address");
         QCOMPARE(session.text(), before);
-        find<QLineEdit>("ownEmail")->setText(u"me@tazlab.net"_s);
+        find<QLineEdit>("own.components.certManager.email")->setText(u"me@tazlab.net"_s);
         find<QPushButton>("formAccept")->click();
         QCOMPARE(session.text(),
             QByteArray(before)
                 .replace("you@example", "me@example")
                 .replace("example.org", "tazlab.net"));
-        QTRY_VERIFY(!find("setup.file.domain"));
-        CASTELLO_SAYS(find("setup.file.problems")->accessibleDescription(),
-            u": backup target, application image.");
         session.undoStack()->undo();
         QCOMPARE(session.text(), before);
+    }
+
+    void theDialogAlsoTakesTheBackupTargetAndTheImage()
+    {
+        const DocumentSession &session = workspace().session;
+        workspace().access.setPlace(Place::Providers);
+        Q_EMIT workbench()->fixWanted(SetupFix::ReplaceExamples, {});
+        find<QLineEdit>("own.apps.blog.image")->setText(u"ghcr.io/taz/blog"_s);
+        find<QLineEdit>("own.components.backups.target")->setText(u"my NAS"_s);
+        find<QPushButton>("formAccept")->click();
+        CASTELLO_SAYS(find<QLabel>("formError")->text(), u"nfs://");
+        QVERIFY(!session.isModified());
+        find<QLineEdit>("own.components.backups.target")->setText(u"nfs://nas.lan:/backups"_s);
+        find<QPushButton>("formAccept")->click();
+        QCOMPARE(session.castle().components.backups->target, u"nfs://nas.lan:/backups"_s);
+        QCOMPARE(session.castle().apps.value(u"blog"_s).image, u"ghcr.io/taz/blog"_s);
+        QCOMPARE(session.castle().apps.value(u"blog"_s).host, u"blog.example.org"_s);
     }
 
     void theChecklistOpensOnItsNextStep()

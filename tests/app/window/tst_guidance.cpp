@@ -448,6 +448,21 @@ private Q_SLOTS:
         CASTELLO_SAYS(find<QLabel>("backupNote")->text(), u"volumes of Helm charts: Monitoring");
     }
 
+    void theRunPanelClosesOnlyAfterASuccessWithoutWarnings()
+    {
+        const auto isOpenAfter = [this](RunReport::Kind kind, const QString &remains) {
+            workbench()->reveal(u"run"_s);
+            RunReport report;
+            report.kind = kind;
+            report.remains = remains;
+            Q_EMIT workspace().run.runEnded(report);
+            return workbench()->isShown(u"run"_s);
+        };
+        QVERIFY(isOpenAfter(RunReport::Kind::Failed, {}));
+        QVERIFY(isOpenAfter(RunReport::Kind::Deployed, u"One volume was not restored."_s));
+        QVERIFY(!isOpenAfter(RunReport::Kind::Deployed, {}));
+    }
+
     void theTitlesOfStepsHaveRoomBesideTheLog()
     {
         workbench()->reveal(u"run"_s);

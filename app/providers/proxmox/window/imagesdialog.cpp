@@ -11,7 +11,9 @@
 #include "backends/providers/proxmox/proxmoxprovider.h"
 #include "model/base/text.h"
 
+#include <QClipboard>
 #include <QDir>
+#include <QGuiApplication>
 #include <QLocale>
 #include <QPlainTextEdit>
 #include <QPushButton>
@@ -75,6 +77,7 @@ public:
         , m_list(addText({}))
         , m_prune(addButton(u"pruneImages"_s, Text::tr("Delete unused images…")))
         , m_upload(addButton(u"uploadImage"_s, Text::tr("Upload the missing image…")))
+        , m_copy(addButton(u"copyImageUrl"_s, Text::tr("Copy its URL")))
         , m_job(&workspace->run)
     {
         connect(m_prune, &QPushButton::clicked, this, [this] {
@@ -93,6 +96,9 @@ public:
                 QDir::homePath(),
                 [this](const QString &file) { run({}, file); });
         });
+        connect(m_copy, &QPushButton::clicked, this, [this] {
+            QGuiApplication::clipboard()->setText(m_missingUrls.join(u'\n'));
+        });
         run({}, {});
     }
 
@@ -101,6 +107,7 @@ private:
     {
         m_prune->setEnabled(false);
         m_upload->setEnabled(false);
+        m_copy->setEnabled(false);
         if (!m_site) {
             showError(m_site.error().toString());
             return;
@@ -137,12 +144,16 @@ private:
         m_unused.removeIf([](const CachedImage &image) { return image.isNeeded; });
         m_prune->setEnabled(!m_unused.isEmpty());
         m_upload->setEnabled(!images.missing.isEmpty());
+        m_missingUrls = hostsByUrl.keys();
+        m_copy->setEnabled(!m_missingUrls.isEmpty());
     }
 
     Result<SiteRequest> m_site;
     QPlainTextEdit *m_list;
     QPushButton *m_prune;
     QPushButton *m_upload;
+    QPushButton *m_copy;
+    QStringList m_missingUrls;
     QList<CachedImage> m_unused;
     SideJob m_job;
 };

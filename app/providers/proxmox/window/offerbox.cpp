@@ -87,7 +87,8 @@ OfferBox::OfferBox(QWidget *parent)
     , m_form(new QFormLayout(this))
     , m_storageNote(new QLabel(this))
     , m_authority(new QCheckBox(
-          tr("Trust the server's CA, so that &you need not confirm its next certificate"), this))
+          tr("For this server only, also trust its CA, so that &you need not confirm a renewal"),
+          this))
 {
     m_form->setVerticalSpacing(Theme::instance()->gap());
     addHosts();

@@ -93,7 +93,9 @@ void ServerBox::addCertificate()
     m_fingerprint->setObjectName(u"providerFingerprint"_s);
     m_fingerprint->setFont(QFontDatabase::systemFont(QFontDatabase::FixedFont));
     m_fingerprint->setTextFormat(Qt::PlainText);
-    m_fingerprint->setTextInteractionFlags(Qt::TextSelectableByMouse);
+    m_fingerprint->setTextInteractionFlags(
+        Qt::TextSelectableByMouse | Qt::TextSelectableByKeyboard);
+    m_fingerprint->setFocusPolicy(Qt::StrongFocus);
     m_where->setProperty("role", u"muted"_s);
     m_where->setTextFormat(Qt::PlainText);
     m_where->setWordWrap(true);
@@ -150,7 +152,8 @@ void ServerBox::showFinding(const ServerFinding &finding)
     setTrusted(finding.standing == Standing::Trusted || finding.standing == Standing::Known);
     tellStanding();
     if (m_trust->isVisibleTo(this)) {
-        m_trust->setFocus();
+        m_fingerprint->setFocus(); // so that a second Enter does not trust it unread
+        m_fingerprint->setSelection(0, int(m_fingerprint->text().size()));
     }
 }
 

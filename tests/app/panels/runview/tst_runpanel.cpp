@@ -29,6 +29,7 @@ private Q_SLOTS:
     void init();
     void groupsStepsByMachine();
     void namesTheConditionWithElapsedOfExpected();
+    void dropsAnEstimateThatIsExceeded();
     void saysWhatAStepComesAfter();
     void countsWhatRemains();
     void saysWhatHappenedAndWhatRemains();
@@ -91,6 +92,18 @@ void TestRunPanel::namesTheConditionWithElapsedOfExpected()
     model.handle(id, {StepState::Succeeded, u"made"_s, 14s});
     QCOMPARE(step.siblingAtColumn(RunModel::TimeColumn).data().toString(), u"14 s"_s);
     QCOMPARE(step.data(RunModel::StateRole).value<StepState>(), StepState::Succeeded);
+    model.end();
+}
+
+void TestRunPanel::dropsAnEstimateThatIsExceeded()
+{
+    RunModel model;
+    model.begin(planDeploy(m_workspace->session.castle(), {}).value(), 1000);
+    const StepId id = u"create-vm/worker-2"_s;
+    model.handle(id, {StepState::Running, u"task on pve"_s, 12s});
+    const QModelIndex time = model.indexOf(id).siblingAtColumn(RunModel::TimeColumn);
+    QTRY_VERIFY(!time.data().toString().contains(u'~'));
+    QVERIFY(!time.data().toString().isEmpty());
     model.end();
 }
 

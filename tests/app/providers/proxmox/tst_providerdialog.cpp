@@ -336,6 +336,7 @@ void TestProviderDialog::aCertificateThatChangedIsNotTrustedUnasked()
     QTRY_VERIFY_WITH_TIMEOUT(see(u"providerTrust"_s), kLong);
     QVERIFY(said(u"providerCertificate"_s).contains("not the certificate that the castle"_L1));
     QVERIFY(!see(u"providerConnect"_s)->isEnabled());
+    QCOMPARE(see(u"providerTrust"_s)->window()->focusWidget(), see(u"providerFingerprint"_s));
     click(u"providerTrust"_s);
     QTRY_VERIFY(see(u"providerConnect"_s)->isEnabled());
     type(u"providerAddress"_s, m_lab.url + u"1"_s); // another server: judged anew
