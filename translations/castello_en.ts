@@ -91,6 +91,13 @@
     </message>
 </context>
 <context>
+    <name>GestureLayer</name>
+    <message>
+        <source>Drag to connect</source>
+        <translation type="unfinished"></translation>
+    </message>
+</context>
+<context>
     <name>Minimap</name>
     <message>
         <source>Overview of the canvas</source>
@@ -598,10 +605,6 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
     <message>
         <source>Arrange automatically</source>
         <comment>undo</comment>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Drag the blue dot to connect it to another item.</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -5277,10 +5280,6 @@ Click to add it, or drag it onto the canvas.</source>
         </translation>
     </message>
     <message>
-        <source>About %1 in the lab, where machines and Git are simulated. Roughly %2 on real hardware (estimate).</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>&amp;Deploy</source>
         <translation type="unfinished"></translation>
     </message>
@@ -5357,6 +5356,10 @@ Click to add it, or drag it onto the canvas.</source>
     </message>
     <message>
         <source>Then the old cluster %1 is destroyed</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>About %1 in the lab, where machines and Git are simulated. Roughly %2 on real hardware (estimate). The effects below happen only in the lab.</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -19631,10 +19634,6 @@ Runs after: %2</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>The lab does not create the volumes of Helm charts: %1.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>Bring the machines that are down back online, or mark them as out of service. A pod with a ReadWriteOnce volume does not move by itself.</source>
         <translation type="unfinished"></translation>
     </message>
@@ -20039,10 +20038,6 @@ Runs after: %2</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Placeholder until you publish</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>all volumes start empty, because no earlier backup is on record (Castello records backups in %1)</source>
         <translation type="unfinished"></translation>
     </message>
@@ -20077,6 +20072,14 @@ A deploy needs its Talos image. Restore the connection, or upload the image from
     </message>
     <message>
         <source>Copy its URL</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Empty until you publish your Hugo site</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The lab does not create the volumes of Helm charts: %1. A real cluster does.</source>
         <translation type="unfinished"></translation>
     </message>
 </context>

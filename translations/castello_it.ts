@@ -91,6 +91,13 @@
     </message>
 </context>
 <context>
+    <name>GestureLayer</name>
+    <message>
+        <source>Drag to connect</source>
+        <translation>Trascina per collegare</translation>
+    </message>
+</context>
+<context>
     <name>Minimap</name>
     <message>
         <source>Overview of the canvas</source>
@@ -601,10 +608,6 @@ Non invia a nessuno informazioni su di te. Licenza: Apache 2.0.</translation>
         <source>Arrange automatically</source>
         <comment>undo</comment>
         <translation>Disponi automaticamente</translation>
-    </message>
-    <message>
-        <source>Drag the blue dot to connect it to another item.</source>
-        <translation>Trascina il punto blu per collegarlo a un altro elemento.</translation>
     </message>
 </context>
 <context>
@@ -5283,10 +5286,6 @@ Fai clic per aggiungerlo, o trascinalo sul canvas.</translation>
         </translation>
     </message>
     <message>
-        <source>About %1 in the lab, where machines and Git are simulated. Roughly %2 on real hardware (estimate).</source>
-        <translation>Circa %1 nel laboratorio, dove macchine e Git sono simulati. Circa %2 su hardware reale (stima).</translation>
-    </message>
-    <message>
         <source>&amp;Deploy</source>
         <translation>&amp;Deploy</translation>
     </message>
@@ -5364,6 +5363,10 @@ Fai clic per aggiungerlo, o trascinalo sul canvas.</translation>
     <message>
         <source>Then the old cluster %1 is destroyed</source>
         <translation>Poi viene distrutto il vecchio cluster %1</translation>
+    </message>
+    <message>
+        <source>About %1 in the lab, where machines and Git are simulated. Roughly %2 on real hardware (estimate). The effects below happen only in the lab.</source>
+        <translation>Circa %1 nel laboratorio, dove macchine e Git sono simulati. Circa %2 su hardware reale (stima). Gli effetti qui sotto riguardano solo il laboratorio.</translation>
     </message>
 </context>
 <context>
@@ -19641,10 +19644,6 @@ Viene eseguito dopo: %2</translation>
         <translation># Per esempio:</translation>
     </message>
     <message>
-        <source>The lab does not create the volumes of Helm charts: %1.</source>
-        <translation>Il lab non crea i volumi dei chart Helm: %1.</translation>
-    </message>
-    <message>
         <source>Bring the machines that are down back online, or mark them as out of service. A pod with a ReadWriteOnce volume does not move by itself.</source>
         <translation>Riattiva le macchine ferme, oppure segnale come fuori servizio. Un pod con un volume ReadWriteOnce non si sposta da solo.</translation>
     </message>
@@ -20049,10 +20048,6 @@ Viene eseguito dopo: %2</translation>
         <translation>Questa immagine manca su %1:</translation>
     </message>
     <message>
-        <source>Placeholder until you publish</source>
-        <translation>Segnaposto finché non pubblichi</translation>
-    </message>
-    <message>
         <source>all volumes start empty, because no earlier backup is on record (Castello records backups in %1)</source>
         <translation>tutti i volumi partono vuoti, perché non risulta alcun backup precedente (Castello registra i backup in %1)</translation>
     </message>
@@ -20089,6 +20084,14 @@ Un deploy richiede la sua immagine di Talos. Ripristina la connessione, oppure c
     <message>
         <source>Copy its URL</source>
         <translation>Copia l&apos;URL</translation>
+    </message>
+    <message>
+        <source>Empty until you publish your Hugo site</source>
+        <translation>Vuoto finché non pubblichi il sito Hugo</translation>
+    </message>
+    <message>
+        <source>The lab does not create the volumes of Helm charts: %1. A real cluster does.</source>
+        <translation>Il lab non crea i volumi dei chart Helm: %1. Un cluster reale li crea.</translation>
     </message>
 </context>
 <context>

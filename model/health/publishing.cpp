@@ -141,7 +141,7 @@ HealthItem publishingHealth(
             = Text::tr("New images of the app %1 are not deployed automatically.").arg(it.app);
     }
     item.caption = it.isPlaceholder && it.newest.isEmpty() && !item.needsAttention()
-        ? Text::tr("Placeholder until you publish")
+        ? Text::tr("Empty until you publish your Hugo site")
         : captionOf(it);
     item.words = item.words.isEmpty() ? item.caption : item.caption + u" · "_s + item.words;
     return item;

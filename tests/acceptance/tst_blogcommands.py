@@ -30,8 +30,8 @@ class BlogCommands(SampleCase):
         return outcome.out
 
     def test_1_the_placeholder_runs(self):
-        self.output_with("status", "Placeholder until you publish")
-        self.output_with("health", "Placeholder until you publish")
+        self.output_with("status", "Empty until you publish your Hugo site")
+        self.output_with("health", "Empty until you publish your Hugo site")
 
     def test_2_a_read_only_key_has_a_remedy(self):
         self.ok(self.bench.lab("mishap", "read-only-key"))

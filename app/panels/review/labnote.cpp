@@ -14,7 +14,7 @@ QString labVolumesNote(const Castle &castle)
     }
     return charts.isEmpty() || !castle.components.longhorn
         ? QString()
-        : Text::tr("The lab does not create the volumes of Helm charts: %1.")
+        : Text::tr("The lab does not create the volumes of Helm charts: %1. A real cluster does.")
               .arg(charts.join(u", "));
 }
 

@@ -38,8 +38,9 @@ QString whereAndHowLong(const Plan &plan, const Castle &castle, Place place, dou
     const QString minutes = ReviewSheet::tr(
         "%n minute(s)", nullptr, int(std::chrono::ceil<std::chrono::minutes>(time).count()));
     if (place == Place::Lab) {
-        return ReviewSheet::tr("About %1 in the lab, where machines and Git are simulated. Roughly "
-                               "%2 on real hardware (estimate).")
+        return ReviewSheet::tr(
+            "About %1 in the lab, where machines and Git are simulated. Roughly "
+            "%2 on real hardware (estimate). The effects below happen only in the lab.")
             .arg(
                 durationText(std::chrono::ceil<std::chrono::seconds>(time / clockFactor)), minutes);
     }

@@ -116,14 +116,7 @@ QString CanvasViewModel::lineAt(const QPointF &scene) const
 QString CanvasViewModel::tipAt(const QPointF &scene) const
 {
     const CanvasItem *item = m_items.find(itemAt(scene));
-    QStringList lines;
-    if (item != nullptr && item->key != kKubernetesKey) {
-        lines << itemTip(*item);
-    }
-    if (!connectorsNear(scene).isEmpty()) {
-        lines << tr("Drag the blue dot to connect it to another item.");
-    }
-    return lines.join(u'\n');
+    return item == nullptr || item->key == kKubernetesKey ? QString() : itemTip(*item);
 }
 
 QList<QPointF> CanvasViewModel::connectorsNear(const QPointF &scene) const

@@ -164,7 +164,9 @@ void ItemDrawer::drawMeter(const QRectF &room, const QString &label, const Capac
     m_surface.text(room,
         percent,
         lettering,
-        capacity.isExceeded ? used : m_colors.palette.textMuted,
+        capacity.isExceeded        ? used
+            : capacity.planned > 0 ? m_colors.palette.pending
+                                   : m_colors.palette.textMuted,
         Qt::AlignRight);
     const double before = textWidth(u"RAM", lettering) + 4;
     const double after = std::max(textWidth(u"00 %", lettering), textWidth(percent, lettering)) + 5;
@@ -349,19 +351,26 @@ void ItemDrawer::drawFrame(const CanvasItem &item)
     }
 }
 
+void ItemDrawer::drawSelection(const CanvasItem &item)
+{
+    const QColor &accent = m_colors.palette.accent;
+    if (item.shape == Shape::Network) { // a ring would run through its labels
+        const QRectF line(item.area.left(), item.area.center().y() - 4, item.area.width(), 8);
+        m_surface.box(line.adjusted(-4, -4, 4, 4),
+            8,
+            QColor(accent.red(), accent.green(), accent.blue(), 64));
+        m_surface.box(line, 4, accent);
+        return;
+    }
+    const double width = atLeast(2, 2) * (item.path == m_options.current ? 1.25 : 0.75);
+    const double gap = width + 1;
+    m_surface.box(item.area.adjusted(-gap, -gap, gap, gap), kCardRadius + gap, {}, {accent, width});
+}
+
 void ItemDrawer::drawSigns(const CanvasItem &item)
 {
     if (m_options.selected.contains(item.path)) {
-        const double width = atLeast(2, 2) * (item.path == m_options.current ? 1.25 : 0.75);
-        const double gap = width + 1;
-        QRectF area = item.area;
-        if (item.shape == Shape::Network) { // around the line and its name, clear of the next name
-            area = {area.left() - 8, area.center().y() - 25, area.width() + 16, 33};
-        }
-        m_surface.box(area.adjusted(-gap, -gap, gap, gap),
-            kCardRadius + gap,
-            {},
-            {m_colors.palette.accent, width});
+        drawSelection(item);
     }
     const bool isFarTrouble = hasTroubleSign(item);
     if (item.problem == Problem::None && !isFarTrouble) {

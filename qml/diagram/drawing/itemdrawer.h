@@ -57,6 +57,7 @@ private:
     void drawPills(const CanvasItem &item);
     [[nodiscard]] QRectF roomForPills(const CanvasItem &item) const;
     [[nodiscard]] std::optional<QRectF> remarkArea(const CanvasItem &item) const;
+    void drawSelection(const CanvasItem &item);
     void drawNote(const CanvasItem &item);
     void drawFrame(const CanvasItem &item);
     void drawHeading(const CanvasItem &item, QRectF room);

@@ -184,7 +184,7 @@ private:
 
     void placeColumns(double left)
     {
-        constexpr double kMeterGap = 16; // the bars end left of the state mark, unlike the detail
+        constexpr double kMeterGap = 20; // the bars end left of the state mark, unlike the detail
         QList<double> widths;
         double needed = left + kHostInset - kHostGap;
         for (const CanvasItem *item : all(Shape::Host)) {

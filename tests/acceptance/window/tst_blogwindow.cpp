@@ -99,7 +99,7 @@ private Q_SLOTS:
     {
         m_user->press(u"deployButton"_s);
         m_user->press(u"consentGo"_s);
-        waitForCaption(u"Placeholder until you publish"_s);
+        waitForCaption(u"Empty until you publish your Hugo site"_s);
         const LabClient lab = await(connectToLab(labFolder(), {})).value();
         QVERIFY(await(lab.pushImage(u"ghcr.io/you/blog:main-1a2b3c4-1800000000"_s, {})));
         waitForCaption(u"Runs 1a2b3c4, the newest"_s);

@@ -329,9 +329,6 @@ void TestCanvasViewModel::tellsAboutWhatIsUnderThePointer()
     const QString tip = canvas.model.tipAt(canvas.area(kHost).topLeft() + QPointF(5, 5));
     QVERIFY(tip.startsWith(u"pve"_s));
     QVERIFY(tip.contains(u"cores"_s));
-    QVERIFY(!tip.contains(u"blue dot")); // a host has no connector
-    QVERIFY(canvas.model.tipAt(canvas.area(u"groups.worker.machines.worker-1"_s).center())
-            .contains(u"blue dot"));
     QCOMPARE(canvas.model.tipAt({-1000, -1000}), QString());
 }
 

@@ -16,6 +16,7 @@ struct MeasuringSurface : Surface
 {
     void box(const QRectF &area, double radius, const QColor &, const Stroke &) override
     {
+        boxes |= area;
         if (qFuzzyCompare(2 * radius, area.width())) {
             discLeft = area.left();
         }
@@ -33,6 +34,7 @@ struct MeasuringSurface : Surface
     void shape(const QPainterPath &, const QColor &, const Stroke &) override { }
     void icon(const QRectF &, const QString &, const QColor &) override { }
 
+    QRectF boxes;
     double discLeft = 0;
     double textRight = 0;
     QStringList texts;
@@ -58,6 +60,19 @@ private Q_SLOTS:
             QVERIFY(surface.textRight > 0);
             QCOMPARE_GE((surface.discLeft - surface.textRight) * zoom, 1.5);
         }
+    }
+
+    void theSelectionOfANetworkStaysClearOfItsLabels()
+    {
+        CanvasItem network;
+        network.path = u"networks.lan"_s;
+        network.shape = CanvasLook::Shape::Network;
+        network.area = QRectF(0, -23, 800, 46);
+        MeasuringSurface surface;
+        const DrawOptions options {.zoom = 0.6, .selected = {network.path}};
+        ItemDrawer(surface, options).drawSigns(network);
+        QCOMPARE_GE(surface.boxes.width(), 800);
+        QCOMPARE_LE(surface.boxes.height(), 16); // the labels are above the line
     }
 
     void aHostKeepsItsMetersInASmallWindowUnlessItsNameNeedsTheRoom()

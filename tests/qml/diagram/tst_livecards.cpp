@@ -158,6 +158,19 @@ private Q_SLOTS:
         }
     }
 
+    void theMetersOfANarrowHostDoNotCutItsDetail()
+    {
+        Cluster cluster;
+        HostCapacity &host = cluster.world.world.hosts[{u"home"_s, u"pve3"_s}];
+        host.cores = 8;
+        host.memory = Mebibytes {32768};
+        cluster.observe({});
+        for (const double zoom : {1.0, 0.62}) {
+            QVERIFY(cluster.textsAt(zoom).contains(u"RAM"));
+            QCOMPARE(cluster.textsAt(zoom).filter(u"VMs:").filter(u"…"), QStringList());
+        }
+    }
+
     void anUpgradeCountsItsMachinesInsteadOfNamingThem()
     {
         Cluster cluster;

@@ -90,7 +90,7 @@ private Q_SLOTS:
     void aNewImageReachesTheBlogAndThePlanStaysEmpty()
     {
         BlogStage stage;
-        QCOMPARE(stage.publishing().caption, u"Placeholder until you publish"_s);
+        QCOMPARE(stage.publishing().caption, u"Empty until you publish your Hugo site"_s);
         stage.push(kSecond);
         stage.push(kFirst);
         QCOMPARE(stage.publishing().caption, u"Runs 5d6e7f8, the newest"_s);
