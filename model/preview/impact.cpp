@@ -4,6 +4,7 @@
 
 #include "model/base/text.h"
 #include "model/edit/itempath.h"
+#include "model/edit/owndomain.h"
 #include "model/generate/generators.h"
 #include "model/health/assess.h"
 #include "model/preview/preview.h"
@@ -154,19 +155,12 @@ bool hasPublicApi(const Castle &castle)
 QStringList entriesOf(const Castle &castle)
 {
     const Components &components = castle.components;
-    QStringList entries;
-    for (const App &app : castle.apps) {
-        entries << app.host;
-    }
-    entries << components.monitoring.value_or(Monitoring()).host
-            << components.gatewayApi.value_or(GatewayApi()).hosts;
+    QStringList entries = hostNamesOf(castle);
     if (components.traefik && !components.traefik->isBehindTunnel) {
         const auto &address = components.traefik->address;
         entries
             << Text::tr("ports 80 and 443 of %1").arg(address ? address->toString() : u"Traefik"_s);
     }
-    entries.removeAll(QString());
-    entries.removeDuplicates();
     return entries;
 }
 
