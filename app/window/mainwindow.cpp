@@ -183,9 +183,11 @@ void MainWindow::connectParts()
     connect(run, &RunController::runEnded, m_workbench, [this](const RunReport &report) {
         const bool isSuccess
             = report.kind == RunReport::Kind::Deployed || report.kind == RunReport::Kind::Destroyed;
-        // The message says the rest, and the canvas gets its room back.
+        // The message says the rest, and the canvas gets its room back. A resize redraws every
+        // machine, so it gets an event of its own.
         if (isSuccess && report.remains.isEmpty() && m_workbench->isShown(u"run"_s)) {
-            m_workbench->conceal(u"run"_s);
+            QMetaObject::invokeMethod(
+                m_workbench, [this] { m_workbench->conceal(u"run"_s); }, Qt::QueuedConnection);
         }
     });
     connect(m_runs, &RunCommands::diffWanted, m_workbench, [this](const QString &item) {

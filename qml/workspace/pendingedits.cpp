@@ -91,17 +91,17 @@ bool needsChange(const Castle &before, Machine was, const Castle &after, const M
 void addMachineEdits(const Castle &before, const Castle &after, const LiveState &live, Edits &edits)
 {
     QMap<MachineId, Machine> old;
-    for (const Machine &machine : machinesOf(before)) {
+    for (const Machine &machine : before == after ? QList<Machine>() : machinesOf(before)) {
         old.insert(machine.id, machine);
     }
     const auto isOther = [](const QString &running, const QString &wanted) {
         return !running.isEmpty() && running != wanted;
     };
     const QList<MachineId> migrations = live.migrations(after);
-    QMap<MachineId, ObservedVm> unwanted = live.world()->ownership.ours;
+    QList<MachineId> unwanted = live.world()->ownership.ours.keys();
     for (const Machine &machine : machinesOf(after)) {
         const ObservedMachine seen = live.world()->world.machines.value(machine.id);
-        if (unwanted.remove(machine.id) == 0) {
+        if (!unwanted.removeOne(machine.id)) {
             if (!live.troubleOf(machinePath(machine))) { // else its host may only be away
                 edits[machinePath(machine)] = {ItemState::Planned, machine.name};
             }
@@ -116,8 +116,8 @@ void addMachineEdits(const Castle &before, const Castle &after, const LiveState 
             edits[machinePath(machine)] = {ItemState::Changing, machine.name};
         }
     }
-    for (const auto &[id, vm] : unwanted.asKeyValueRange()) {
-        edits[id.toString()] = {ItemState::Leaving, vm.name};
+    for (const MachineId &id : std::as_const(unwanted)) {
+        edits[id.toString()] = {ItemState::Leaving, live.vmOf(id)->name};
     }
 }
 
@@ -136,7 +136,9 @@ QMap<QString, PendingEdit> pendingEdits(const Castle &castle, const LiveState &l
             = {live.wordsOfService(path).isEmpty() ? ItemState::Planned : ItemState::Changing,
                 shortNameOf(path)};
     }
-    addItemEdits(before, after, edits);
+    if (before != after) {
+        addItemEdits(before, after, edits);
+    }
     addMachineEdits(before, after, live, edits);
     return edits;
 }

@@ -251,7 +251,6 @@ void RunPanel::showProgress()
     const RunProgress &progress = m_model->progress();
     const auto now = m_model->now();
     const bool isOn = m_workspace->live.isRunning();
-    const auto left = progress.remaining(now);
     const int count = int(progress.steps().size());
     const bool isDone = count > 0 && progress.doneCount() == count;
     const bool isPaused = m_workspace->run.isPaused();
@@ -264,7 +263,7 @@ void RunPanel::showProgress()
     };
     const QString times = isOn && !isDone && !isPaused
         ? tr("%1 · %2 · about %3 left", "steps · elapsed · remaining")
-              .arg(steps, real(now), real(left))
+              .arg(steps, real(now), real(progress.remaining(now)))
         : tr("%1 · %2", "steps · elapsed").arg(steps, real(now));
     m_time->setText(factor > 1
             ? tr("%1 · the steps show lab time, which runs %2× faster").arg(times).arg(factor)

@@ -456,6 +456,7 @@ private Q_SLOTS:
             report.kind = kind;
             report.remains = remains;
             Q_EMIT workspace().run.runEnded(report);
+            QCoreApplication::sendPostedEvents(workbench(), QEvent::MetaCall);
             return workbench()->isShown(u"run"_s);
         };
         QVERIFY(isOpenAfter(RunReport::Kind::Failed, {}));
