@@ -31,7 +31,8 @@ QStringList componentKeys(const Castle &castle)
     return keys;
 }
 
-void checkChartName(const Castle &castle, const QString &key, Findings &findings)
+void checkChartName(
+    const Castle &castle, const QString &key, const QStringList &components, Findings &findings)
 {
     constexpr qsizetype kLongest = 53; // Helm's releases
     const QStringList path {u"charts"_s, key};
@@ -43,7 +44,7 @@ void checkChartName(const Castle &castle, const QString &key, Findings &findings
             Text::tr("“%1” cannot be the name of a Helm release and its namespace")
                 .arg(isDnsLabel(space) ? key : space),
             Text::tr("Use a name of up to %1 lowercase letters, digits and dashes.").arg(kLongest));
-    } else if (chartsOf(castle).contains(key) || componentKeys(castle).contains(key)) {
+    } else if (chartsOf(castle).contains(key) || components.contains(key)) {
         findings.error("chart-name",
             path,
             Text::tr("“%1” is the name of a built-in component; use that component, or give the "
@@ -107,10 +108,11 @@ void checkChartLogin(const Castle &castle, const QString &key, Findings &finding
     }
 }
 
-void checkChartOrder(const Castle &castle, const QString &key, Findings &findings)
+void checkChartOrder(
+    const Castle &castle, const QString &key, const QStringList &components, Findings &findings)
 {
     const QStringList path {u"charts"_s, key, u"after"_s};
-    QStringList known = componentKeys(castle) + castle.charts.keys();
+    QStringList known = components + castle.charts.keys();
     for (const QString &needed : castle.charts.value(key).after) {
         if (!known.contains(needed)) {
             known.removeAll(key);
@@ -155,11 +157,13 @@ bool isRegistryEntry(const QString &name)
 
 void checkCharts(const Castle &castle, Findings &findings)
 {
+    // Finding them generates all manifests, so it is done once, and only for a castle with charts.
+    const QStringList components = castle.charts.isEmpty() ? QStringList() : componentKeys(castle);
     for (const auto &[key, chart] : castle.charts.asKeyValueRange()) {
-        checkChartName(castle, key, findings);
+        checkChartName(castle, key, components, findings);
         checkChartSource(key, chart, findings);
         checkChartLogin(castle, key, findings);
-        checkChartOrder(castle, key, findings);
+        checkChartOrder(castle, key, components, findings);
         checkChartSecrets(key, chart, findings);
     }
 }

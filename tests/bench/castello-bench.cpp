@@ -176,6 +176,19 @@ void benchLimits()
         u"ratio"_s,
         12);
 
+    const auto withCharts = [](int count) {
+        QByteArray text = sampleText() + "\ncharts:\n";
+        for (int i = 0; i < count; ++i) {
+            text += "  chart" + QByteArray::number(i)
+                + ": {repository: https://a.test, version: 1.0.0}\n";
+        }
+        return text;
+    };
+    print(u"validate-50-charts-against-5"_s,
+        timeOf(withCharts(50), true) / timeOf(withCharts(5), true),
+        u"ratio"_s,
+        12);
+
     // Each level has ten aliases of the level before it.
     const auto withAliases = [&chart](int length, int levels) {
         QByteArray text = chart + "      a0: &a0 " + QByteArray(length, 'x') + '\n';
