@@ -7,6 +7,7 @@
 #include "app/panels/text/texteditor.h"
 #include "app/window/workbench.h"
 
+#include <QApplication>
 #include <QCheckBox>
 #include <QComboBox>
 #include <QQuickItem>
@@ -68,7 +69,21 @@ RandomHand::Place RandomHand::edit()
         break;
     }
     settle();
+    returnToWindow();
     return place;
+}
+
+/// Cancels a dialog that the edit opened. Shortcuts such as Delete need an active window.
+void RandomHand::returnToWindow()
+{
+    if (QWidget *dialog = QApplication::activeModalWidget()) {
+        QTest::keyClick(dialog, Qt::Key_Escape);
+        settle();
+    }
+    if (QWidget &window = m_driver->window(); !window.isActiveWindow()) {
+        window.activateWindow();
+        QVERIFY(QTest::qWaitForWindowActive(&window));
+    }
 }
 
 void RandomHand::editOnCanvas()

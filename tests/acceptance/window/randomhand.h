@@ -28,6 +28,8 @@ public:
     Place edit();
 
 private:
+    void returnToWindow();
+
     void editOnCanvas();
     void dragTile();
     void pressTile();
