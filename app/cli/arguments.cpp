@@ -108,6 +108,10 @@ Result<Arguments> parseArguments(const QStringList &words)
     if (parser.isSet(u"theme"_s) && !arguments.isDark && parser.value(u"theme"_s) != u"light") {
         return wrongUsage(Text::tr("--theme takes “light” or “dark”"), *command);
     }
+    arguments.conflictWinner = conflictSideNamed(parser.value(u"resolve"_s));
+    if (parser.isSet(u"resolve"_s) && !arguments.conflictWinner) {
+        return wrongUsage(Text::tr("--resolve takes “castle” or “git”"), *command);
+    }
     arguments.hidesAddresses = parser.isSet(u"hide-addresses"_s);
     arguments.isAll = parser.isSet(u"all"_s);
     arguments.follows = parser.isSet(u"follow"_s);

@@ -4,6 +4,7 @@
 
 #include "backends/opening/target.h"
 #include "model/base/error.h"
+#include "model/plan/filechange.h"
 
 #include <QString>
 #include <QStringList>
@@ -42,6 +43,7 @@ struct Arguments
     bool hidesAddresses = false;
     bool follows = false;
     bool isPrevious = false;
+    std::optional<ConflictSide> conflictWinner; ///< --resolve
     std::optional<int> tail; ///< so many of the last; -1 = all
 
     /// For a command that this one suggests.

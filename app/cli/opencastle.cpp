@@ -59,7 +59,8 @@ Async<SitePointer> openAtTarget(
         ProviderLogins(askCode),
         arguments.speed,
         {},
-        opened.migrations};
+        opened.migrations,
+        arguments.conflictWinner};
     co_return co_await castello::openSite(request, reach, stop);
 }
 

@@ -32,6 +32,11 @@ static QList<OptionHelp> makeOptionHelp()
         {u"allow-data-loss"_s,
             {},
             Text::tr("Continue although the volumes named in the plan lose their last replica.")},
+        {u"resolve"_s,
+            u"SIDE"_s,
+            Text::tr("Resolve conflicts with edits in the workloads repository: castle uses the "
+                     "castle's values, and git keeps the edits."),
+            {u"castle"_s, u"git"_s}},
         {u"host-is-off"_s,
             {},
             Text::tr("Confirm that the machine's unreachable host is powered off.")},

@@ -140,6 +140,13 @@ void RunController::deploy()
     }
 }
 
+void RunController::deployResolving(ConflictSide winner)
+{
+    if (!isBusy()) {
+        d->plan(Plan::Purpose::Deploy, Private::Then::Ask, winner);
+    }
+}
+
 void RunController::destroy()
 {
     if (!isBusy()) {

@@ -74,6 +74,8 @@ public Q_SLOTS:
     /// Plans unless there is a current plan for it, then asks for consent. Nothing is done before
     /// carryOut().
     void deploy();
+    /// The same with a new plan, in which that side wins the conflicts in Git.
+    void deployResolving(castello::ConflictSide winner);
     void destroy();
     void resume(); ///< deploy or destroy, as the run that did not end
     /// Carries out the plan in the live state. Precondition: it is current, and the person agreed.

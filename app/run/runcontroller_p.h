@@ -26,7 +26,7 @@ public:
         std::function<void(Result<T>)> then);
     void requestStop();
 
-    void plan(Plan::Purpose purpose, Then then);
+    void plan(Plan::Purpose purpose, Then then, std::optional<ConflictSide> winner = {});
     void run();
     void resetLab(bool deploysThen);
     void failToPlan(const Error &error, const QList<Diagnostic> &findings = {});

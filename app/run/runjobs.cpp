@@ -55,10 +55,12 @@ void RunController::Private::requestStop()
     engine.post([source = stop]() mutable { source.request_stop(); });
 }
 
-void RunController::Private::plan(Plan::Purpose purpose, Then then)
+void RunController::Private::plan(
+    Plan::Purpose purpose, Then then, std::optional<ConflictSide> winner)
 {
     if (then == Then::Ask && live->plan() && live->isPlanCurrent()
-        && live->plan()->purpose == purpose && !live->plan()->isWithoutData) {
+        && live->plan()->purpose == purpose && !live->plan()->isWithoutData && !winner
+        && !live->plan()->conflictWinner) {
         askConsent(*live->plan());
         return;
     }
@@ -68,6 +70,7 @@ void RunController::Private::plan(Plan::Purpose purpose, Then then)
         return;
     }
     site->migrations = live->migrations(site->castle);
+    site->conflictWinner = winner;
     live->setPlanFailure({});
     begin(Activity::Planning);
     engine.start<PlanResult>(
@@ -162,6 +165,7 @@ void RunController::Private::run()
         return;
     }
     site->migrations = live->migrations(site->castle);
+    site->conflictWinner = agreed.conflictWinner;
     site->castle = plannedCastle;
     JobListener listener;
     listener.onEvents = [this](const QList<RunEvent> &events) {

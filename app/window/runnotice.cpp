@@ -133,6 +133,9 @@ MessageAction RunNotice::actionFor(const SuggestedCommand &command)
             [=, this] { Q_EMIT panelWanted(isHealth ? u"health"_s : u"events"_s); },
             MessageAction::Then::Stay};
     }
+    if (command.kind == Suggestion::ResolveConflicts) {
+        return {u"remedy"_s, tr("Choose a si&de…"), [this] { m_run->deploy(); }};
+    }
     if (counterpartOf(command) == u"castle.setup") {
         return setupAction();
     }

@@ -38,7 +38,7 @@ private:
     [[nodiscard]] MessageAction actionFor(const SuggestedCommand &command);
     [[nodiscard]] QList<MessageAction> remediesFor(const Error &error);
 
-    const RunController *m_run;
+    RunController *m_run;
     bool m_isOld = false; ///< what the message tells, after the next edit
     MessageArea *m_messages;
 };

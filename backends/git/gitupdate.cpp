@@ -4,7 +4,7 @@
 
 #include "backends/async/pool.h"
 #include "backends/git/gitobjects_p.h"
-#include "model/yaml/yamlreader.h"
+#include "model/generate/flux/manifestmerge.h"
 
 #include <QCoreApplication>
 
@@ -47,53 +47,55 @@ CommitPtr lastGenerated(git_repository *repository, const QUuid &castle, const g
     return {};
 }
 
-/// One file in three versions; nothing = it is not there.
-struct Conflict
+/// A path that Git could not merge, and the user's file there, if there is one.
+struct Unmerged
 {
     QByteArray path;
-    std::optional<git_index_entry> before;
     std::optional<git_index_entry> person;
-    std::optional<git_index_entry> we;
 };
 
-QList<Conflict> conflictsIn(git_index *index)
+QList<Unmerged> unmergedIn(git_index *index)
 {
-    QList<Conflict> found;
+    QList<Unmerged> found;
     ConflictsPtr conflicts;
     git_index_conflict_iterator_new(conflicts.fill(), index);
     const git_index_entry *before = nullptr;
     const git_index_entry *person = nullptr;
     const git_index_entry *we = nullptr;
     while (git_index_conflict_next(&before, &person, &we, conflicts.get()) == 0) {
-        const auto entry = [](const git_index_entry *file) {
-            return file != nullptr ? std::optional(*file) : std::nullopt;
-        };
         const git_index_entry *any = person != nullptr ? person : we != nullptr ? we : before;
-        found.append({any->path, entry(before), entry(person), entry(we)});
+        found.append({any->path, person != nullptr ? std::optional(*person) : std::nullopt});
     }
     return found;
 }
 
-QByteArrayList linesOf(git_repository *repository, const git_oid &file)
+/// Nothing if the index has no merged file of that path.
+std::optional<QByteArray> mergedFileIn(
+    git_repository *repository, git_index *index, const QString &path)
 {
+    const git_index_entry *entry = git_index_get_bypath(index, path.toUtf8().constData(), 0);
     BlobPtr blob;
-    return git_blob_lookup(blob.fill(), repository, &file) == 0
-        ? QByteArray(static_cast<const char *>(git_blob_rawcontent(blob.get())),
-              qsizetype(git_blob_rawsize(blob.get())))
-              .split('\n')
-        : QByteArrayList();
+    if (entry == nullptr || git_blob_lookup(blob.fill(), repository, &entry->id) != 0) {
+        return std::nullopt;
+    }
+    return QByteArray(static_cast<const char *>(git_blob_rawcontent(blob.get())),
+        qsizetype(git_blob_rawsize(blob.get())));
 }
 
-/// Whether all that was changed are versions of images, which Flux writes and no person: such lines
-/// are marked.
-bool hasOnlyOtherVersions(git_repository *repository, const git_oid &before, const git_oid &now)
+using FilesByPath = QMap<QString, QByteArray>;
+
+std::optional<QByteArray> contentAt(const FilesByPath &files, const QString &path)
 {
-    return std::ranges::equal(linesOf(repository, before),
-        linesOf(repository, now),
-        [](const QByteArray &one, const QByteArray &other) {
-            const QByteArrayView marker = "\"$imagepolicy\"";
-            return one == other || (one.contains(marker) && other.contains(marker));
-        });
+    return files.contains(path) ? std::optional(files.value(path)) : std::nullopt;
+}
+
+void setContent(FilesByPath &files, const QString &path, const std::optional<QByteArray> &content)
+{
+    if (content) {
+        files.insert(path, *content);
+    } else {
+        files.remove(path);
+    }
 }
 
 /// What an update works on. Its functions return false when libgit2 fails: the copy is then
@@ -110,19 +112,21 @@ public:
     bool run(const QString &branch, GitUpdate &update);
 
 private:
-    /// On top of those of `base`, which may be null.
-    bool writeFiles(git_oid &tree, const git_commit *base, const QMap<QString, QByteArray> &files);
+    bool putFile(git_index *index, const QString &name, const QByteArray &content);
+    bool writeFiles(git_oid &tree, const FilesByPath &files);
     bool commit(git_oid &made,
         const QByteArray &message,
         const git_oid &tree,
         std::array<const git_commit *, 2> parents);
-    /// A person's changes since `base`, and ours on top.
+    /// Merges the user's changes since `last`, which may be null, with `files`. Afterwards `files`
+    /// is the base of the next merge.
     bool merge(git_oid &merged,
-        const git_commit *base,
-        const git_tree *theirs,
-        const git_tree *ours,
-        QStringList &keptByHand);
-    bool undoBrokenMerges(git_index *index, const git_tree *theirs, QStringList &keptByHand);
+        const git_commit *last,
+        const git_commit *tip,
+        FilesByPath &files,
+        GitUpdate &update);
+    bool mergeFile(
+        git_index *index, const FileVersions &file, FilesByPath &files, GitUpdate &update);
     bool compare(const git_commit *before, const git_oid &after, QList<FileChange> &changes);
 
     git_repository *m_repository;
@@ -130,26 +134,26 @@ private:
     SignaturePtr m_author;
 };
 
-bool Updating::writeFiles(
-    git_oid &tree, const git_commit *base, const QMap<QString, QByteArray> &files)
+bool Updating::putFile(git_index *index, const QString &name, const QByteArray &content)
+{
+    const QByteArray path = name.toUtf8();
+    git_index_entry entry {};
+    entry.mode = GIT_FILEMODE_BLOB;
+    entry.path = path.constData();
+    return git_blob_create_from_buffer(
+               &entry.id, m_repository, content.constData(), size_t(content.size()))
+        == 0
+        && git_index_add(index, &entry) == 0;
+}
+
+bool Updating::writeFiles(git_oid &tree, const FilesByPath &files)
 {
     IndexPtr index;
-    TreePtr below;
-    if (git_index_new(index.fill()) != 0
-        || (base != nullptr
-            && (git_commit_tree(below.fill(), base) != 0
-                || git_index_read_tree(index.get(), below.get()) != 0))) {
+    if (git_index_new(index.fill()) != 0) {
         return false;
     }
     for (const auto &[name, content] : files.asKeyValueRange()) {
-        const QByteArray path = name.toUtf8();
-        git_index_entry entry {};
-        entry.mode = GIT_FILEMODE_BLOB;
-        entry.path = path.constData();
-        if (git_blob_create_from_buffer(
-                &entry.id, m_repository, content.constData(), size_t(content.size()))
-                != 0
-            || git_index_add(index.get(), &entry) != 0) {
+        if (!putFile(index.get(), name, content)) {
             return false;
         }
     }
@@ -177,72 +181,74 @@ bool Updating::commit(git_oid &made,
         == 0;
 }
 
-bool Updating::merge(git_oid &merged,
-    const git_commit *base,
-    const git_tree *theirs,
-    const git_tree *ours,
-    QStringList &keptByHand)
+bool Updating::mergeFile(
+    git_index *index, const FileVersions &file, FilesByPath &files, GitUpdate &update)
 {
-    TreePtr ancestor;
-    git_oid agreed;
-    if (!writeFiles(agreed, base, m_wanted.agreed)
-        || git_tree_lookup(ancestor.fill(), m_repository, &agreed) != 0) {
-        return false;
+    const bool isDefault = m_wanted.defaults.contains(file.path);
+    const FileMerge merged = mergeManifests(file, isDefault ? ConflictSide::Git : m_wanted.winner);
+    if (!isDefault) {
+        update.conflicts += merged.conflicts;
+    } else if (!merged.conflicts.isEmpty()) {
+        update.keptByHand << file.path;
     }
-    git_merge_options options = GIT_MERGE_OPTIONS_INIT;
-    options.flags = 0; // a file that moved is a deleted one and a new one
-    IndexPtr index;
-    if (git_merge_trees(index.fill(), m_repository, ancestor.get(), theirs, ours, &options) != 0) {
-        return false;
-    }
-    // Where both changed the same lines, or one deleted what the other changed, the person's file
-    // stays whole: half of each would be a file that nobody wrote.
-    for (const Conflict &conflict : conflictsIn(index.get())) {
-        const bool isOurs = conflict.before && conflict.person
-            && hasOnlyOtherVersions(m_repository, conflict.before->id, conflict.person->id);
-        if (!isOurs) {
-            keptByHand << QString::fromUtf8(conflict.path);
-        }
-        git_index_conflict_remove(index.get(), conflict.path.constData());
-        if (auto kept = isOurs ? conflict.we : conflict.person) {
-            kept->path = conflict.path.constData();
-            kept->flags = 0;
-            if (git_index_add(index.get(), &*kept) != 0) {
-                return false;
-            }
-        }
-    }
-    return undoBrokenMerges(index.get(), theirs, keptByHand)
-        && git_index_write_tree_to(&merged, index.get(), m_repository) == 0;
+    setContent(files, file.path, merged.nextBase);
+    git_index_remove_bypath(index, file.path.toUtf8().constData()); // also its unmerged versions
+    return !merged.content || putFile(index, file.path, *merged.content);
 }
 
-/// Lines that do not touch may still not go together: a key that both added stands twice.
-bool Updating::undoBrokenMerges(git_index *index, const git_tree *theirs, QStringList &keptByHand)
+bool Updating::merge(git_oid &merged,
+    const git_commit *last,
+    const git_commit *tip,
+    FilesByPath &files,
+    GitUpdate &update)
 {
-    const auto isYaml = [](const QByteArray &text) {
-        return readYamlDocuments(text, YamlDialect::OfOthers).has_value();
+    FilesByPath base = last != nullptr ? filesIn(last) : FilesByPath();
+    base.insert(m_wanted.agreed);
+    const auto treeOf = [this](const FilesByPath &content, TreePtr &tree) {
+        git_oid id;
+        return writeFiles(id, content) && git_tree_lookup(tree.fill(), m_repository, &id) == 0;
     };
-    for (const GeneratedFile &file : m_wanted.files) {
-        const QByteArray path = file.path.toUtf8();
-        const git_index_entry *merged = git_index_get_bypath(index, path.constData(), 0);
-        TreeEntryPtr person;
-        if (merged == nullptr
-            || git_tree_entry_bypath(person.fill(), theirs, path.constData()) != 0) {
+    git_merge_options options = GIT_MERGE_OPTIONS_INIT;
+    options.flags = 0; // a file that moved is a deleted one and a new one
+    TreePtr ancestor;
+    TreePtr theirs;
+    TreePtr ours;
+    IndexPtr index;
+    if (!treeOf(base, ancestor) || !treeOf(files, ours) || git_commit_tree(theirs.fill(), tip) != 0
+        || git_merge_trees(
+               index.fill(), m_repository, ancestor.get(), theirs.get(), ours.get(), &options)
+            != 0) {
+        return false;
+    }
+    QStringList paths = base.keys() + files.keys();
+    paths.removeDuplicates();
+    for (const QString &path : std::as_const(paths)) {
+        FileVersions file {path, contentAt(base, path), {}, contentAt(files, path)};
+        if (file.base == file.generated) {
             continue;
         }
-        git_index_entry kept = *merged;
-        kept.id = *git_tree_entry_id(person.get());
-        kept.path = path.constData();
-        const QByteArray text = linesOf(m_repository, merged->id).join('\n');
-        if (text != file.content && !isYaml(text)
-            && isYaml(linesOf(m_repository, kept.id).join('\n'))) {
-            keptByHand << file.path;
-            if (git_index_add(index, &kept) != 0) {
+        file.inGit = fileIn(tip, path);
+        file.mergedLines = mergedFileIn(m_repository, index.get(), path);
+        if (file.inGit != file.base && file.inGit != file.generated
+            && !mergeFile(index.get(), file, files, update)) {
+            return false;
+        }
+    }
+    // What is left has a file on one side and a folder on the other. No side can be chosen here.
+    for (Unmerged &left : unmergedIn(index.get())) {
+        const QString path = QString::fromUtf8(left.path);
+        update.conflicts.append({path});
+        setContent(files, path, contentAt(base, path));
+        git_index_conflict_remove(index.get(), left.path.constData());
+        if (left.person) {
+            left.person->path = left.path.constData();
+            left.person->flags = 0;
+            if (git_index_add(index.get(), &*left.person) != 0) {
                 return false;
             }
         }
     }
-    return true;
+    return git_index_write_tree_to(&merged, index.get(), m_repository) == 0;
 }
 
 bool Updating::compare(const git_commit *before, const git_oid &after, QList<FileChange> &changes)
@@ -272,41 +278,41 @@ bool Updating::run(const QString &branch, GitUpdate &update)
         update.before = update.after
             = QString::fromLatin1(git_oid_tostr_s(git_commit_id(tip.get())));
     }
-    QMap<QString, QByteArray> files;
+    FilesByPath files;
     for (const GeneratedFile &file : m_wanted.files) {
         files.insert(file.path, file.content);
     }
     git_oid ours;
-    if (!writeFiles(ours, nullptr, files)) {
+    if (!writeFiles(ours, files)) {
         return false;
     }
     const CommitPtr last
         = tip ? lastGenerated(m_repository, m_wanted.castle, tip.get()) : CommitPtr();
-    if (last && git_oid_equal(git_commit_tree_id(last.get()), &ours) != 0) {
+    const auto isRecorded
+        = [&] { return last && git_oid_equal(git_commit_tree_id(last.get()), &ours) != 0; };
+    if (isRecorded()) {
         return true; // they are there; what a person did to them since is the person's affair
     }
+    git_oid content = ours;
+    if (tip && !(merge(content, last.get(), tip.get(), files, update) && writeFiles(ours, files))) {
+        return false;
+    }
+    if (isRecorded() && git_oid_equal(git_commit_tree_id(tip.get()), &content) != 0) {
+        return true; // only unresolved conflicts are left
+    }
     const QByteArray name = m_wanted.castleName.toUtf8();
-    git_oid generated;
-    if (!commit(generated,
+    git_oid result;
+    if (!commit(result,
             "Generate " + name + '\n' + trailer(m_wanted.castle, ours),
             ours,
             {last.get(), nullptr})) {
         return false;
     }
-    git_oid result = generated;
-    git_oid content = ours;
-    if (tip) {
-        TreePtr theirs;
-        TreePtr made;
-        CommitPtr generatedCommit;
-        if (git_commit_tree(theirs.fill(), tip.get()) != 0
-            || git_tree_lookup(made.fill(), m_repository, &ours) != 0
-            || git_commit_lookup(generatedCommit.fill(), m_repository, &generated) != 0
-            || !merge(content, last.get(), theirs.get(), made.get(), update.keptByHand)
-            || !commit(
-                result, "Update " + name + '\n', content, {tip.get(), generatedCommit.get()})) {
-            return false;
-        }
+    CommitPtr generated;
+    if (tip
+        && (git_commit_lookup(generated.fill(), m_repository, &result) != 0
+            || !commit(result, "Update " + name + '\n', content, {tip.get(), generated.get()}))) {
+        return false;
     }
     update.after = QString::fromLatin1(git_oid_tostr_s(&result));
     return compare(tip.get(), content, update.changes);

@@ -20,6 +20,9 @@ struct GeneratedTree
     /// By path, what to take for the last version of a file in place of the one that was made: what
     /// a person changed of that is changed back like something of ours.
     QMap<QString, QByteArray> agreed {};
+    /// Files that are only starting points: the user's version is kept, and is no conflict.
+    QStringList defaults {};
+    std::optional<ConflictSide> winner {}; ///< nothing = conflicts stay unresolved
 };
 
 /// How a branch takes the files in.
@@ -28,16 +31,18 @@ struct GitUpdate
     QString before; ///< the commit that the branch is at; empty = there is no such branch yet
     QString after; ///< that it will be at; the same when there is nothing to bring
     QList<FileChange> changes; ///< by path; may be empty although there is something to bring
-    /// Files that a person changed in the very places that we would change: they stay as they are.
+                               /// The GeneratedTree::defaults that keep the user's version although
+                               /// the castle changed them.
     QStringList keptByHand;
+    /// Without a winner, every later update reports these again.
+    QList<GitConflict> conflicts;
 
     [[nodiscard]] bool isNeeded() const { return before != after; }
 };
 
 /// Makes the commits that would bring the files into the branch as it was last fetched; `after` is
-/// then what pushBranch takes. What a person changed, added or deleted there since stays. Files
-/// that we made once and that are not among these go, unless a person changed them. Errors:
-/// InvalidInput (a secret file, which must not lie in Git in clear), Unexpected.
+/// then what pushBranch takes. The user's changes are merged with them: see mergeManifests. Errors:
+/// InvalidInput (a secret file, which must not be stored in Git in plaintext), Unexpected.
 [[nodiscard]] Async<GitUpdate> prepareUpdate(GitCopy copy, GeneratedTree tree, QDateTime now);
 
 /// The files as they were last made of the castle, whatever a person did to them since, by path.

@@ -80,6 +80,7 @@ Async<SitePointer> openSite(SiteRequest request, Reach reach, std::stop_token st
                                           : openRealSite(request, reach, stop);
     CASTELLO_CO_TRY(site, std::move(opening));
     site->migrations = request.migrations;
+    site->conflictWinner = request.conflictWinner;
     site->scope = request.scope();
     site->preview
         = [castle = request.castle, text = request.text] { return previewOf(castle, text).files; };

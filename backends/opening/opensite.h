@@ -7,6 +7,7 @@
 #include "backends/providers/providerlogins.h"
 #include "backends/secrets/keystores/keystore.h"
 #include "model/castle/machine.h"
+#include "model/plan/filechange.h"
 
 #include <memory>
 #include <stop_token>
@@ -38,6 +39,7 @@ struct SiteRequest
     std::optional<double> labSpeed {}; ///< nothing = the lab keeps its speed
     SiteEnvironment environment {};
     QList<MachineId> migrations {}; ///< as ObservedWorld::migrations
+    std::optional<ConflictSide> conflictWinner {}; ///< as Plan::conflictWinner
 
     [[nodiscard]] CommandScope scope() const;
 };

@@ -46,6 +46,7 @@ constexpr auto kCommandForms = std::to_array<CommandForm>({
     {Suggestion::Recover, "recover"},
     {Suggestion::RecoverFromSnapshot, "recover", "", "--from SNAPSHOT"},
     {Suggestion::RenewCertificate, "renew", "CERTIFICATE"},
+    {Suggestion::ResolveConflicts, "deploy", "", "--resolve castle"},
     {Suggestion::Restart, "restart", "NAME"},
     {Suggestion::Restore, "restore", "PVC BACKUP"},
     {Suggestion::Scale, "scale", "WORKLOAD REPLICAS"},

@@ -44,6 +44,7 @@ enum class Suggestion {
     Recover,
     RecoverFromSnapshot,
     RenewCertificate,
+    ResolveConflicts,
     Restart,
     Restore,
     Scale,

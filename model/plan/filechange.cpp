@@ -2,6 +2,10 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "model/plan/filechange.h"
 
+#include "model/base/text.h"
+
+#include <QStringList>
+
 namespace castello {
 
 using namespace Qt::StringLiterals;
@@ -17,6 +21,32 @@ QString toString(FileChange::Kind kind)
         return u"deleted"_s;
     }
     Q_UNREACHABLE_RETURN({});
+}
+
+QString toString(ConflictSide side)
+{
+    return side == ConflictSide::Castle ? QStringLiteral("castle") : QStringLiteral("git");
+}
+
+std::optional<ConflictSide> conflictSideNamed(QStringView name)
+{
+    for (const ConflictSide side : {ConflictSide::Castle, ConflictSide::Git}) {
+        if (toString(side) == name) {
+            return side;
+        }
+    }
+    return std::nullopt;
+}
+
+QString toText(const GitConflict &conflict)
+{
+    QStringList parts {conflict.path, conflict.object, conflict.field};
+    parts.removeAll(QString());
+    const QString place = parts.join(u", ");
+    return conflict.inGit.isEmpty() && conflict.inCastle.isEmpty()
+        ? place
+        : Text::tr("%1 (%2 in Git, %3 in the castle)", "a field and its two values")
+              .arg(place, conflict.inGit, conflict.inCastle);
 }
 
 } // namespace castello

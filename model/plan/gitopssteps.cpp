@@ -209,6 +209,37 @@ void addUnlistedKustomizations(PlanDraft &draft)
     }
 }
 
+Remedy conflictRemedy(const CommandScope &scope)
+{
+    return {Text::tr("Make the castle and Git agree, or choose a side. To keep the values in Git, "
+                     "deploy with “--resolve git”. To use the castle's values, run"),
+        SuggestedCommand {Suggestion::ResolveConflicts, scope}};
+}
+
+void addConflictCheck(PlanDraft &draft)
+{
+    if (!draft.world.gitOps || draft.world.gitOps->conflicts.isEmpty()) {
+        return;
+    }
+    Plan &plan = draft.plan;
+    plan.conflicts = draft.world.gitOps->conflicts;
+    plan.conflictWinner = draft.world.gitOps->conflictWinner;
+    for (const GitConflict &conflict : std::as_const(plan.conflicts)) {
+        const QString form = !plan.conflictWinner
+            ? Text::tr("conflict in Git, so the castle's change is not applied: %1")
+            : plan.conflictWinner == ConflictSide::Castle
+            ? Text::tr("the castle's change replaces the edit in Git: %1")
+            : Text::tr("the edit in Git is kept, and the castle's change is not applied: %1");
+        plan.notes.append(form.arg(toText(conflict)));
+    }
+    if (!plan.conflictWinner) {
+        plan.notes.append({Text::tr("the deploy applies all other changes, and then fails until "
+                                    "the conflicts are resolved"),
+            conflictRemedy(draft.world.scope)});
+        draft.add(makeStep(StepKind::CheckConflicts, draft.castle.name), lastSteps(plan));
+    }
+}
+
 void addKeeping(PlanDraft &draft)
 {
     const StepId secrets = stepId(StepKind::EnsureSecrets, draft.castle.name);
@@ -261,6 +292,14 @@ void addGitOpsNotes(PlanDraft &draft)
         if (finding.severity != Severity::Hint) {
             draft.plan.notes.append(finding.summary + u". "_s + finding.detail);
         }
+    }
+    constexpr qsizetype kMostOverrides = 5;
+    for (const GitConflict &field : seen.overrides.mid(0, kMostOverrides)) {
+        draft.plan.notes.append(
+            Text::tr("an edit in Git overrides the castle: %1").arg(toText(field)));
+    }
+    if (const int more = int(seen.overrides.size() - kMostOverrides); more > 0) {
+        draft.plan.notes.append(Text::tr("edits in Git override %n more field(s)", nullptr, more));
     }
     if (!seen.keptByHand.isEmpty()) {
         draft.plan.notes.append(

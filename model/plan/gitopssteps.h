@@ -32,4 +32,11 @@ void addKeeping(PlanDraft &draft);
 /// Castello is another.
 void addGitOpsNotes(PlanDraft &draft);
 
+/// Ends the plan with a step that fails while conflicts are unresolved. Everything else is applied
+/// first.
+void addConflictCheck(PlanDraft &draft);
+
+/// How the user chooses a side.
+[[nodiscard]] Remedy conflictRemedy(const CommandScope &scope);
+
 } // namespace castello

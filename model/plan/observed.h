@@ -247,6 +247,9 @@ struct ObservedGitOps
     /// Whether the running Traefik accepts the PROXY protocol; nothing = not known. Asked only
     /// behind a provider's load balancer.
     std::optional<bool> acceptsProxyProtocol {};
+    QList<GitConflict> conflicts {};
+    std::optional<ConflictSide> conflictWinner {}; ///< `changes` resolve the conflicts that way
+    QList<GitConflict> overrides {}; ///< generated fields that were edited in Git, and stay so
     friend bool operator==(const ObservedGitOps &, const ObservedGitOps &) = default;
 };
 

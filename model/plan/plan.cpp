@@ -184,6 +184,10 @@ QString summaryText(const Plan &plan)
         return Text::tr(
             "No changes to the cluster; a deploy would only update the list of volumes.");
     }
+    if (plan.steps.size() == 1 && plan.steps.first().kind == StepKind::CheckConflicts) {
+        return Text::tr(
+            "%n conflict(s) in Git must be resolved.", nullptr, int(plan.conflicts.size()));
+    }
     if (!plan.isEmpty() && !plan.hasChanges()) {
         return Text::tr("No changes; a deploy would only wait for machines to be Ready.");
     }

@@ -107,6 +107,9 @@ struct Plan
     QList<VolumeChange> volumes {};
     bool isWithoutData = false; ///< a person waived the last backup: see withoutData
     bool allowsDataLoss = false; ///< a person accepted lostVolumes; never saved
+    QList<GitConflict> conflicts {};
+    /// The side that the user chose. Without one, a deploy with conflicts fails at its end.
+    std::optional<ConflictSide> conflictWinner {};
     friend bool operator==(const Plan &, const Plan &) = default;
 
     void addNotes(const QStringList &texts);

@@ -92,6 +92,15 @@ QJsonObject toJson(const VolumeChange &change)
         {u"backedUpAt"_s, change.backedUpAt.toUTC().toString(Qt::ISODate)}};
 }
 
+QJsonObject toJson(const GitConflict &conflict)
+{
+    return {{u"path"_s, conflict.path},
+        {u"object"_s, conflict.object},
+        {u"field"_s, conflict.field},
+        {u"git"_s, conflict.inGit},
+        {u"castle"_s, conflict.inCastle}};
+}
+
 /// Reads one object strictly. The first fault is kept; the values read after it mean nothing.
 class Reader
 {
@@ -288,6 +297,18 @@ VolumeChange readVolume(const QJsonValue &value, QString &fault)
     return change;
 }
 
+GitConflict readConflict(const QJsonValue &value, QString &fault)
+{
+    Reader reader(value, fault);
+    GitConflict conflict {reader.text(u"path"_s),
+        reader.text(u"object"_s),
+        reader.text(u"field"_s),
+        reader.text(u"git"_s),
+        reader.text(u"castle"_s)};
+    reader.finish();
+    return conflict;
+}
+
 Plan readPlan(const QJsonObject &object, QString &fault)
 {
     Reader reader(object, fault);
@@ -311,6 +332,14 @@ Plan readPlan(const QJsonObject &object, QString &fault)
     for (const QJsonValue &volume :
         reader.has(u"volumes"_s) ? reader.list(u"volumes"_s) : QJsonArray()) {
         plan.volumes.append(readVolume(volume, fault));
+    }
+    for (const QJsonValue &conflict :
+        reader.has(u"conflicts"_s) ? reader.list(u"conflicts"_s) : QJsonArray()) {
+        plan.conflicts.append(readConflict(conflict, fault));
+    }
+    if (reader.has(u"resolve"_s)) {
+        plan.conflictWinner
+            = reader.oneOf(u"resolve"_s, std::array {ConflictSide::Castle, ConflictSide::Git});
     }
     for (const QJsonValue &machine : reader.list(u"machines"_s)) {
         plan.machines.append(readMachine(machine, fault));
@@ -363,6 +392,16 @@ QByteArray planToJson(const Plan &plan)
     }
     if (!volumes.isEmpty()) {
         object.insert(u"volumes"_s, volumes);
+    }
+    QJsonArray conflicts;
+    for (const GitConflict &conflict : plan.conflicts) {
+        conflicts.append(toJson(conflict));
+    }
+    if (!conflicts.isEmpty()) {
+        object.insert(u"conflicts"_s, conflicts);
+    }
+    if (plan.conflictWinner) {
+        object.insert(u"resolve"_s, toString(*plan.conflictWinner));
     }
     return QJsonDocument(object).toJson(QJsonDocument::Indented);
 }

@@ -177,6 +177,7 @@ Result<Plan> planDeploy(const Castle &castle, const ObservedWorld &world)
     addMachineChanges(draft);
     addTofuRenewal(draft);
     addUnlistedKustomizations(draft);
+    addConflictCheck(draft);
     addTofuNotes(draft);
     addResourceNotes(draft);
     addOwnershipNotes(draft);

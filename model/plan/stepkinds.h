@@ -66,6 +66,7 @@ enum class StepKind {
     ListVolumes, ///< the list beside the castle is that of this cluster
     RenewTofu, ///< the OpenTofu project beside the castle says what it does, and what lives
     MigrateVm, ///< to its host in the castle; live if it runs
+    CheckConflicts, ///< fails while the workloads repository has unresolved conflicts
 };
 
 /// What plans need to know about a kind of step. Most kinds have none of these.

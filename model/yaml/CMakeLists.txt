@@ -4,6 +4,7 @@ target_sources(castello_model PRIVATE
     libyamlevents.cpp
     sourcetext.cpp
     syntaxerrors.cpp
+    yamlcomments.cpp
     yamlemitter.cpp
     yamljson.cpp
     yamlpath.cpp

@@ -95,6 +95,8 @@ castello_add_fuzzer(fuzz_volumelist LIBRARY castello_model INPUTS 10000 SOURCES 
 castello_add_fuzzer(fuzz_clipboard LIBRARY castello_model INPUTS 2000 SOURCES model/document/clipboard.cpp SEEDS resources/samples)
 castello_add_fuzzer(fuzz_yamlblock LIBRARY castello_model INPUTS 3000 SOURCES model/document/yamlblock.cpp)
 castello_add_fuzzer(fuzz_cronline LIBRARY castello_model INPUTS 100000 SOURCES model/volumes/cronline.cpp)
+castello_add_fuzzer(fuzz_manifestmerge LIBRARY castello_model INPUTS 5000
+    SOURCES model/generate/flux/manifestmerge.cpp model/yaml/yamlcomments.cpp)
 castello_add_fuzzer(fuzz_knownhosts LIBRARY castello_git INPUTS 1000000
     SOURCES backends/git/knownhosts.cpp)
 castello_add_fuzzer(fuzz_gitconfig LIBRARY castello_git INPUTS 20000

@@ -60,6 +60,7 @@ Async<int> deploy(Arguments arguments, const Console *console, std::stop_token s
         if (!plan) {
             co_return std::unexpected(std::move(plan).error());
         }
+        arguments.conflictWinner = plan->conflictWinner;
         options.confirmed = *std::move(plan);
     }
     CASTELLO_CO_TRY(site, openSite(arguments, *opened, stop));

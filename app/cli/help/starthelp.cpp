@@ -68,7 +68,7 @@ CommandGroup startHelp()
             = Text::tr("Compares the castle with the running cluster, and lists the steps of a "
                        "deploy with their reboots, data loss, exposure and cost. It changes "
                        "nothing. A plan saved with --out can be reviewed and deployed later."),
-            .options = clusterOptions({u"destroy"_s, u"out"_s}),
+            .options = clusterOptions({u"destroy"_s, u"out"_s, u"resolve"_s}),
             .leastPositional = 1,
             .mostPositional = 1,
             .examples
@@ -87,7 +87,7 @@ CommandGroup startHelp()
             = Text::tr("Shows the plan, asks for confirmation, and changes the cluster until it "
                        "matches the castle. You can interrupt a deploy at any time; the next one "
                        "continues from the cluster's actual state."),
-            .options = changeOptions({u"plan"_s, u"allow-data-loss"_s}),
+            .options = changeOptions({u"plan"_s, u"allow-data-loss"_s, u"resolve"_s}),
             .leastPositional = 1,
             .mostPositional = 1,
             .examples = {{Text::tr("Deploy to your Proxmox VE"), u"my.castle.yaml"_s},

@@ -170,8 +170,32 @@ void ReviewSheet::showPlan(const ImpactBasis &basis)
     }));
 }
 
+void ReviewSheet::addConflictChoice()
+{
+    QBoxLayout *row = newRow(
+        {{newParagraph(
+              tr("%n change(s) conflict with edits in Git.", nullptr, int(m_plan.conflicts.size())),
+              u"title"_s),
+            1}});
+    for (const ConflictSide side : {ConflictSide::Git, ConflictSide::Castle}) {
+        QPushButton *button = newButton(u"resolve-"_s + toString(side),
+            side == ConflictSide::Git ? tr("Keep the edits in &Git")
+                                      : tr("&Use the castle's values"));
+        button->setToolTip(tr("Shows the plan with this choice. Nothing is changed yet."));
+        connect(button, &QPushButton::clicked, this, [this, side] {
+            reject();
+            Q_EMIT resolutionWanted(side);
+        });
+        row->addWidget(button);
+    }
+    m_choices->addLayout(row);
+}
+
 void ReviewSheet::addChoices(const ImpactBasis &basis)
 {
+    if (!m_plan.conflicts.isEmpty() && !m_plan.conflictWinner) {
+        addConflictChoice();
+    }
     if (!m_plan.lostVolumes().isEmpty()) {
         auto *acceptance = new QCheckBox(tr("&Accept the loss of this data"));
         acceptance->setObjectName(u"consentDataLoss"_s);

@@ -39,10 +39,13 @@ public:
 Q_SIGNALS:
     /// The sheet has closed without consent. `item` is a path in the castle.
     void diffWanted(const QString &item);
+    /// The sheet has closed without consent. The user wants a plan in which that side wins.
+    void resolutionWanted(castello::ConflictSide winner);
 
 private:
     void build(const QString &subtitle, const Castle &target, Place place);
     void addChoices(const ImpactBasis &basis);
+    void addConflictChoice();
     void addNameField();
     void showImpacts(const QList<Impact> &impacts);
     void showPlan(const ImpactBasis &basis);

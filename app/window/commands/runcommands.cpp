@@ -190,6 +190,8 @@ void RunCommands::askForConsent(const Plan &plan)
         plan, run.impactBasis(), run.access().place(), run.access().clockFactor(), m_window);
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     connect(dialog, &ReviewSheet::diffWanted, this, &RunCommands::diffWanted);
+    connect(
+        dialog, &ReviewSheet::resolutionWanted, &m_workspace->run, &RunController::deployResolving);
     connect(dialog, &QDialog::accepted, this, [this, dialog, plan] {
         LiveState &live = m_workspace->live;
         if (dialog->plan() != plan && live.isPlanCurrent() && live.plan() == plan) {

@@ -47,6 +47,7 @@ struct Site
     QList<VersionChange> takenVersions;
     QList<MachineId> migrations; ///< as ObservedWorld::migrations
 
+    std::optional<ConflictSide> conflictWinner; ///< as Plan::conflictWinner
     CommandScope scope; ///< of the commands that errors and notes suggest
     /// The generated files with placeholders for secrets, recorded after a deploy; may be empty.
     std::function<QList<GeneratedFile>()> preview;

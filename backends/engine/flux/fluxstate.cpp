@@ -285,6 +285,9 @@ Async<void> observeGitOps(ClusterPointer cluster,
         seen.isPushed = !update->isNeeded();
         seen.changes = update->changes;
         seen.keptByHand = update->keptByHand;
+        seen.conflicts = update->conflicts;
+        seen.conflictWinner = cluster->site->conflictWinner;
+        seen.overrides = update->overrides;
         seen.takenVersions = cluster->site->takenVersions;
         seen.overruledVersions = update->overruled;
         examineUpdate(*cluster->site, files->branch, update->after, seen);

@@ -11,6 +11,7 @@
 #include "backends/engine/volumes/longhorn.h"
 #include "model/base/text.h"
 #include "model/generate/flux/generateflux.h"
+#include "model/plan/gitopssteps.h"
 #include "model/yaml/yamljson.h"
 
 #include <algorithm>
@@ -90,6 +91,25 @@ Async<QString> pushWorkloads(ClusterPointer cluster, Step, StepNotes *context, s
             co_return std::unexpected(pushed.error());
         }
     }
+}
+
+Async<QString> checkConflicts(ClusterPointer cluster, Step, StepNotes *, std::stop_token stop)
+{
+    CASTELLO_CO_TRY(files, fetchWorkloads(cluster->site, stop));
+    CASTELLO_CO_TRY(update, prepareWorkloads(cluster->site, files, stop));
+    if (update.conflicts.isEmpty()) {
+        co_return Text::tr("the conflicts were resolved in Git");
+    }
+    QStringList places;
+    for (const GitConflict &conflict : std::as_const(update.conflicts)) {
+        places.append(toText(conflict));
+    }
+    co_return failureWithRemedy(ErrorCode::Conflict,
+        Text::tr("%n change(s) of the castle conflict with edits in Git and were not applied",
+            nullptr,
+            int(places.size())),
+        conflictRemedy(cluster->world.scope),
+        places.join(u'\n'));
 }
 
 Async<QString> installFlux(ClusterPointer cluster, Step, StepNotes *context, std::stop_token stop)
@@ -241,6 +261,7 @@ QList<StepHandler> fluxSteps()
     return {
         {StepKind::TakeVersions, takeVersions, false},
         {StepKind::PushWorkloads, pushWorkloads, false},
+        {StepKind::CheckConflicts, checkConflicts, false},
         {StepKind::InstallFlux, installFlux},
         {StepKind::ConnectFlux, connectFlux},
         {StepKind::AwaitFlux, awaitFlux},

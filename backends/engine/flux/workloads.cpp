@@ -7,6 +7,7 @@
 #include "model/document/castledocument.h"
 #include "model/generate/flux/fluxmanifest.h"
 #include "model/generate/flux/generateflux.h"
+#include "model/generate/flux/manifestmerge.h"
 #include "model/generate/flux/partlists.h"
 #include "model/generate/flux/renovate.h"
 #include "model/providers/porting.h"
@@ -15,6 +16,7 @@
 
 #include <QDir>
 #include <QFile>
+#include <QRegularExpression>
 
 #include <algorithm>
 
@@ -67,6 +69,50 @@ Async<WorkloadsFiles> readWorkloads(SitePointer site)
     co_return readBranchFiles(*site->workloads).transform([&generated](const auto &branch) {
         return WorkloadsFiles {generated, branch};
     });
+}
+
+/// The files whose version in Git is never a conflict: settings of the whole repository, the lists
+/// that the user fills, and files of `flux bootstrap` or of the user that Castello finds in place.
+QStringList startingPoints(
+    const Castle &castle, const QList<GeneratedFile> &made, const WorkloadsFiles &files)
+{
+    const QString folder = clusterFolder(castle) + u'/';
+    static const QRegularExpression listOfApps(uR"(\Aapps/[^/]+/kustomization\.yaml\z)"_s);
+    QStringList paths = (files.branch.keys() + files.generated.keys()).filter(listOfApps);
+    for (const QString &path : files.branch.keys()) {
+        const bool isList
+            = path == folder + u"infrastructure.yaml"_s || path == folder + u"apps.yaml"_s;
+        if (!path.contains(u'/')
+            || (path.startsWith(folder + u"flux-system/"_s) && !files.generated.contains(path))
+            || (isList
+                && !(files.generated.contains(path)
+                    && std::ranges::contains(made, path, &GeneratedFile::path)))) {
+            paths.append(path);
+        }
+    }
+    return paths;
+}
+
+/// Fields that the castle changes now are applied or conflict, so the last generated files count.
+QList<GitConflict> overridesIn(
+    const GeneratedTree &tree, const WorkloadsFiles &files, const QList<GitConflict> &conflicts)
+{
+    QList<GitConflict> found;
+    for (const GeneratedFile &file : tree.files) {
+        if (files.generated.contains(file.path) && !tree.defaults.contains(file.path)
+            && !file.path.contains(u"/flux-system/")) {
+            found += overriddenFields(file.path,
+                tree.agreed.value(file.path, files.generated.value(file.path)),
+                files.branch.value(file.path));
+        }
+    }
+    found.removeIf([&conflicts](const GitConflict &field) {
+        return std::ranges::any_of(conflicts, [&field](const GitConflict &it) {
+            return it.path == field.path && (it.object.isEmpty() || it.object == field.object)
+                && field.field.startsWith(it.field);
+        });
+    });
+    return found;
 }
 
 } // namespace
@@ -164,14 +210,20 @@ Async<WorkloadsUpdate> prepareWorkloads(
         site->castle.name,
         besideUsersLists(site->castle, *made, repository),
         generatedWithVersionsOfGit(site->castle, files, overruled)};
+    tree.defaults = startingPoints(site->castle, tree.files, files);
+    tree.winner = site->conflictWinner;
     CASTELLO_CO_TRY(update, prepareUpdate(*site->workloads, tree, site->now()));
     repository.conflicts = update.keptByHand;
+    std::ranges::transform(
+        update.conflicts, std::back_inserter(repository.conflicts), &GitConflict::path);
     if (const auto moved = besideUsersLists(site->castle, *made, repository); moved != tree.files) {
         tree.files = moved;
+        tree.defaults = startingPoints(site->castle, tree.files, files);
         CASTELLO_CO_TRY(beside, prepareUpdate(*site->workloads, tree, site->now()));
         update = beside;
     }
-    co_return WorkloadsUpdate {update, overruled, secrets};
+    co_return WorkloadsUpdate {
+        update, overruled, secrets, overridesIn(tree, files, update.conflicts)};
 }
 
 Async<void> pushPrepared(SitePointer site, QString commit, std::stop_token stop)

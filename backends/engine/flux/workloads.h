@@ -35,6 +35,7 @@ struct WorkloadsUpdate : GitUpdate
 {
     QList<VersionChange> overruled; ///< see overruledVersions
     AppSecrets secrets {};
+    QList<GitConflict> overrides {}; ///< as ObservedGitOps::overrides
 };
 
 /// Prepares what would bring the branch to what the castle describes; pushes nothing. Errors: those

@@ -70,6 +70,9 @@ bool staysWithin(const Plan &plan, const Plan &agreed)
         = [&agreed](const MachineChange &change) { return leadsToTheSame(change, agreed); };
     return plan.purpose == agreed.purpose && plan.castle == agreed.castle
         && std::ranges::all_of(plan.machines, isAgreed)
+        && (!plan.conflictWinner
+            || std::ranges::all_of(plan.conflicts,
+                [&agreed](const GitConflict &it) { return agreed.conflicts.contains(it); }))
         && std::ranges::all_of(plan.lostVolumes(),
             [lost = agreed.lostVolumes()](const QString &volume) { return lost.contains(volume); })
         && std::ranges::all_of(plan.steps, [&agreed](const Step &step) {

@@ -18,6 +18,7 @@ target_sources(castello_model PRIVATE
     ingresscomponents.cpp
     environmentpatch.cpp
     manifestfolder.cpp
+    manifestmerge.cpp
     observability.cpp
     partlists.cpp
     renovate.cpp

@@ -184,6 +184,7 @@ std::shared_ptr<Site> Stage::open()
     }
     connect(site, *wire);
     site->migrations = migrations;
+    site->conflictWinner = conflictWinner;
     return site;
 }
 

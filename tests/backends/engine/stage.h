@@ -50,6 +50,7 @@ public:
     /// The folder of the journal; another one is another computer's, on which the same castle lies.
     QString journal = QStringLiteral("journal");
     QList<MachineId> migrations; ///< as Site::migrations
+    std::optional<ConflictSide> conflictWinner; ///< as --resolve
     bool allowsDataLoss = false; ///< as --allow-data-loss
     bool isWithoutData = false; ///< as --without-data
     /// Sees each plan of run() before it is carried out; may be none.

@@ -29,6 +29,7 @@ private Q_SLOTS:
     void keepsWhatWasPutIntoOurCommit();
     void keepsWhatAPersonDeleted();
     void takesAwayWhatIsNoLongerGenerated();
+    void keepsAFolderInThePlaceOfAFile();
     void keepsCastlesApart();
     void noticesARival();
     void saysThatThereIsNoRepository();
@@ -128,7 +129,7 @@ void TestGitUpdate::keepsWhatAPersonChanged()
     QVERIFY(!bring({{u"a.yaml"_s, lines}}).isNeeded()); // nothing of ours is to be brought
 
     const GitUpdate update = bring({{u"a.yaml"_s, QByteArray(lines).replace("f: 1", "f: 2")}});
-    QVERIFY(update.keptByHand.isEmpty());
+    QCOMPARE(update.conflicts, {});
     QCOMPARE(contentOf(u"a.yaml"_s), "a: 7\nb: 1\nc: 1\nd: 1\ne: 1\nf: 2\n");
 }
 
@@ -139,10 +140,15 @@ void TestGitUpdate::saysWhatItDidNotChange()
     anna.change({{u"a.yaml"_s, "a: 7\n"}});
     const Files wanted {{u"a.yaml"_s, "a: 2\n"}, {u"b.yaml"_s, "b: 2\n"}};
     const GitUpdate update = bring(wanted);
-    QCOMPARE(update.keptByHand, QStringList {u"a.yaml"_s});
+    QCOMPARE(update.conflicts, (QList<GitConflict> {{u"a.yaml"_s, {}, u"a"_s}}));
     QCOMPARE(update.changes, (QList<FileChange> {{u"b.yaml"_s, FileChange::Kind::Changed}}));
     QCOMPARE(contentOf(u"a.yaml"_s), "a: 7\n");
-    QVERIFY(!bring(wanted).isNeeded()); // it was said once, and is settled
+    const GitUpdate again = bring(wanted);
+    QVERIFY(!again.isNeeded());
+    QCOMPARE(again.conflicts, update.conflicts);
+
+    anna.change({{u"a.yaml"_s, "a: 2\n"}});
+    QCOMPARE(bring(wanted).conflicts, {});
 }
 
 void TestGitUpdate::versionsThatFluxWroteAreNobodysWork()
@@ -153,7 +159,7 @@ void TestGitUpdate::versionsThatFluxWroteAreNobodysWork()
     flux.change({{u"a.yaml"_s, "image: blog:2" + marker}});
     QVERIFY(!bring({{u"a.yaml"_s, "image: blog:1" + marker}}).isNeeded()); // it follows
     const GitUpdate pinned = bring({{u"a.yaml"_s, "image: blog:7\n"}});
-    QVERIFY(pinned.keptByHand.isEmpty());
+    QCOMPARE(pinned.conflicts, {});
     QCOMPARE(contentOf(u"a.yaml"_s), "image: blog:7\n");
 }
 
@@ -161,7 +167,7 @@ void TestGitUpdate::keepsWhatWasPutIntoOurCommit()
 {
     bring({{u"a.yaml"_s, "a: 1\n"}});
     Person(m_copy.remote.url).amend({{u"README.md"_s, "Mine.\n"}}); // and the message stays ours
-    QCOMPARE(bring({{u"a.yaml"_s, "a: 2\n"}}).keptByHand, QStringList {u"a.yaml"_s});
+    QCOMPARE(bring({{u"a.yaml"_s, "a: 2\n"}}).conflicts, (QList<GitConflict> {{u"a.yaml"_s}}));
     QCOMPARE(contentOf(u"README.md"_s), "Mine.\n");
     QVERIFY(!bring({{u"a.yaml"_s, "a: 2\n"}}).isNeeded());
     bring({{u"a.yaml"_s, "a: 3\n"}});
@@ -174,7 +180,7 @@ void TestGitUpdate::keepsWhatAPersonDeleted()
     Person anna(m_copy.remote.url);
     anna.change({{u"a.yaml"_s, {}}});
     const GitUpdate update = bring({{u"a.yaml"_s, "a: 2\n"}, {u"b.yaml"_s, "b: 2\n"}});
-    QCOMPARE(update.keptByHand, QStringList {u"a.yaml"_s});
+    QCOMPARE(update.conflicts, (QList<GitConflict> {{u"a.yaml"_s}}));
     QCOMPARE(contentOf(u"a.yaml"_s), QByteArray());
     QCOMPARE(contentOf(u"b.yaml"_s), "b: 2\n");
 }
@@ -186,8 +192,17 @@ void TestGitUpdate::takesAwayWhatIsNoLongerGenerated()
     anna.change({{u"c.yaml"_s, "c: 7\n"}});
     const GitUpdate update = bring({{u"a.yaml"_s, "a: 1\n"}});
     QCOMPARE(update.changes, (QList<FileChange> {{u"b.yaml"_s, FileChange::Kind::Deleted}}));
-    QCOMPARE(update.keptByHand, QStringList {u"c.yaml"_s}); // it is the person's now
+    QCOMPARE(update.conflicts, (QList<GitConflict> {{u"c.yaml"_s}}));
     QCOMPARE(contentOf(u"c.yaml"_s), "c: 7\n");
+}
+
+void TestGitUpdate::keepsAFolderInThePlaceOfAFile()
+{
+    bring({{u"a.yaml"_s, "a: 1\n"}});
+    Person(m_copy.remote.url).change({{u"b.yaml/notes"_s, "Mine.\n"}});
+    const GitUpdate update = bring({{u"a.yaml"_s, "a: 1\n"}, {u"b.yaml"_s, "b: 1\n"}});
+    QCOMPARE(update.conflicts, (QList<GitConflict> {{u"b.yaml"_s}}));
+    QCOMPARE(contentOf(u"b.yaml/notes"_s), "Mine.\n");
 }
 
 void TestGitUpdate::keepsCastlesApart()

@@ -97,6 +97,7 @@ public:
         case StepKind::SnapshotEtcd:
             RC_ASSERT(world.isBootstrapped);
             break;
+        case StepKind::CheckConflicts:
         case StepKind::RemoveLonghorn:
         case StepKind::KeepCertificates:
         case StepKind::AwaitControlPlane:

@@ -321,11 +321,12 @@ private Q_SLOTS:
         home.pushTheFirstReleasesFiles();
         const QString path = u"clusters/tazlab/apps.yaml"_s;
         home.replace(path, "  sourceRef:\n", "  patches: []\n  sourceRef:\n");
-        const QByteArray own = home.inGit(path);
         const QString notes = home.deploy();
-        CASTELLO_SAYS(notes, u"they are left unchanged: clusters/tazlab/apps.yaml");
+        CASTELLO_SAYS(
+            notes, u"(clusters/tazlab/apps.yaml, Kustomization/flux-system/apps, spec.patches)");
         QVERIFY(!notes.contains(u"no longer prunes"));
-        QCOMPARE(home.inGit(path), own);
+        QCOMPARE(home.inGit(path).count("patches:"), 1);
+        QVERIFY(home.inGit(path).contains("patches: []"));
         QCOMPARE(home.seen().findings.value(0).rule, u"flux-prune");
     }
 
