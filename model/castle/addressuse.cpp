@@ -41,7 +41,7 @@ void addUses(const QString &key, const Network &network, QList<AddressUse> &uses
 
 AddressRange singleAddress(const IpAddress &address)
 {
-    return AddressRange::parse(address.toString()).value_or(AddressRange());
+    return {address, address};
 }
 
 QString networkOf(const Castle &castle, const IpAddress &address)
@@ -76,11 +76,13 @@ QList<AddressUse> addressUses(const Castle &castle)
             Text::tr("the load balancer in front of the control planes")});
     }
     for (const Group &group : castle.groups) {
-        for (const auto &[key, range] : group.addresses.asKeyValueRange()) {
-            uses.append({key,
-                range,
-                {u"groups"_s, group.key, u"addresses"_s, key},
-                Text::tr("the address range of “%1”").arg(group.key)});
+        for (const auto &[key, list] : group.addresses.asKeyValueRange()) {
+            for (const AddressRange &range : list.ranges()) {
+                uses.append({key,
+                    range,
+                    {u"groups"_s, group.key, u"addresses"_s, key},
+                    Text::tr("the address range of “%1”").arg(group.key)});
+            }
         }
     }
     if (castle.components.metallb) {

@@ -5,7 +5,7 @@
 #include "model/base/units.h"
 #include "model/castle/lifetime.h"
 #include "model/castle/sources.h"
-#include "model/net/addressrange.h"
+#include "model/net/addresslist.h"
 #include "model/net/cidr.h"
 #include "model/providers/settings.h"
 #include "model/yaml/yamlvalue.h"
@@ -176,7 +176,7 @@ struct Group : Hardware
     MachineRole role = MachineRole::Worker;
     int count = 0;
     QList<HostRef> hosts; ///< machines go round-robin over them
-    QMap<QString, AddressRange> addresses; ///< network key → range
+    QMap<QString, AddressList> addresses; ///< by network key; machine N has the Nth address
     Mebibytes systemDisk;
     QMap<QString, Mebibytes> dataDisks; ///< user volume name → size
     QMap<QString, QString> labels; ///< of the Kubernetes nodes

@@ -51,4 +51,10 @@ QString correctionOf<AddressRange>(const QString &text)
     });
 }
 
+template <>
+QString correctionOf<AddressList>(const QString &text)
+{
+    return correctionOf<AddressRange>(text);
+}
+
 } // namespace castello::grammar

@@ -4,7 +4,7 @@
 
 #include "model/base/units.h"
 #include "model/castle/cursor.h"
-#include "model/net/addressrange.h"
+#include "model/net/addresslist.h"
 
 namespace castello::grammar {
 
@@ -15,5 +15,7 @@ QString correctionOf<Mebibytes>(const QString &text);
 /// Blanks around the dash, a short end (`192.168.1.155-179`), ends the wrong way round.
 template <>
 QString correctionOf<AddressRange>(const QString &text);
+template <>
+QString correctionOf<AddressList>(const QString &text);
 
 } // namespace castello::grammar

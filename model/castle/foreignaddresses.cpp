@@ -200,13 +200,11 @@ std::optional<IpAddress> placeInNetwork(const Network &network, const IpAddress 
 
 std::optional<int> ordinalAt(const Group &group, const QString &network, const IpAddress &address)
 {
-    const AddressRange range = group.addresses.value(network);
-    if (!range.contains(address)) {
+    const auto index = group.addresses.value(network).indexOf(address);
+    if (!index) {
         return std::nullopt;
     }
-    const auto before
-        = AddressRange::parse(u"%1-%2"_s.arg(range.first().toString(), address.toString()));
-    const int ordinal = int(std::min(before ? before->size() : 0, quint64(kMaximumGroupCount) + 1));
+    const int ordinal = int(std::min(*index, quint64(kMaximumGroupCount))) + 1;
     return group.overrides.value(ordinal).absent ? std::nullopt : std::optional(ordinal);
 }
 

@@ -102,8 +102,8 @@ void write(const LeafWriter &writer, int number)
 
 void writeParsable(const LeafWriter &writer, const QString &text)
 {
-    const bool isIpv6 = text.contains(u':'); // could be taken for something else
-    writer.value(isIpv6 ? quotedYaml(text) : text);
+    // An IPv6 address could be taken for something else, and a comma ends a value in braces.
+    writer.value(text.contains(u':') || text.contains(u',') ? quotedYaml(text) : text);
 }
 
 } // namespace grammar

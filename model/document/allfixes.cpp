@@ -8,7 +8,21 @@
 
 namespace castello {
 
-std::optional<DocumentChange> allFixes(CastleDocument document)
+namespace {
+
+qsizetype countAtTheirAddresses(const CastleDocument &document, const QList<Machine> &deployed)
+{
+    const QList<Machine> now = machinesOf(document.castle().value_or(Castle()));
+    return std::ranges::count_if(deployed, [&now](const Machine &machine) {
+        const auto same = std::ranges::find(now, machine.id, &Machine::id);
+        return same != now.cend() && !same->interfaces.isEmpty() && !machine.interfaces.isEmpty()
+            && same->address() == machine.address();
+    });
+}
+
+} // namespace
+
+std::optional<DocumentChange> allFixes(CastleDocument document, const QList<Machine> &deployed)
 {
     QList<DocumentChange> tried; // a fix that settles nothing must not be done for ever
     QList<PathEdit> edits;
@@ -22,7 +36,11 @@ std::optional<DocumentChange> allFixes(CastleDocument document)
             break;
         }
         tried.append(*next->fix);
-        if (document.change(*next->fix)) {
+        CastleDocument fixed = document;
+        if (fixed.change(*next->fix)
+            && countAtTheirAddresses(fixed, deployed)
+                >= countAtTheirAddresses(document, deployed)) {
+            document = std::move(fixed);
             edits.append(next->fix->edits);
             ++done;
         }

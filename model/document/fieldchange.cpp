@@ -68,6 +68,9 @@ QString pairsText(const QString &typed)
 /// that cannot be taken for anything else; in quotes otherwise.
 QString yamlOf(FieldKind kind, const QString &pattern, const QString &text)
 {
+    if (kind == FieldKind::AddressRange && text.contains(u',')) {
+        return quotedYaml(text);
+    }
     if (kind == FieldKind::Integer || kind == FieldKind::Boolean || canBePlainYaml(text)) {
         return text;
     }

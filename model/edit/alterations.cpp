@@ -178,11 +178,11 @@ void place(Castle &castle, Group &group, const HostRef &host)
 
 void setCount(Castle &castle, Group &group, int count)
 {
-    group.count = count;
+    const int existing = std::min(std::exchange(group.count, count), count);
     group.overrides.removeIf([count](auto entry) { return entry.key() > count; });
     for (const QString &network : group.addresses.keys()) {
-        if (!hasAddressesFor(castle, group, network, count)) {
-            const auto range = grownRange(castle, group, network, count);
+        if (count > existing && !hasAddressesFor(castle, group, network, count)) {
+            const auto range = fittedAddresses(castle, group, network, existing);
             group.addresses.insert(network, range.value_or(group.addresses.value(network)));
         }
     }

@@ -17,6 +17,7 @@ namespace {
 /// Where routers seldom hand out addresses, when the castle does not say where they do.
 constexpr int kUsualStart = 150;
 constexpr quint64 kUsualNetworkSize = 256;
+constexpr int kLeastSpare = 2; ///< addresses of a new range, beyond those that machines need
 
 AddressRange rangeFrom(const IpAddress &first, quint64 count)
 {
@@ -211,29 +212,59 @@ bool hasAddressesFor(const Castle &castle, const Group &group, const QString &ne
         && std::ranges::none_of(foreignIn(castle, network), isGivenToMachine);
 }
 
-std::optional<AddressRange> grownRange(
-    const Castle &castle, const Group &group, const QString &network, int needed)
+std::optional<AddressList> fittedAddresses(
+    const Castle &castle, const Group &group, const QString &network, int pinned)
 {
-    Castle others = castle;
-    for (Group &other : others.groups) {
-        if (other.key == group.key) {
-            other.addresses.remove(network);
-        }
+    if (!castle.networks.contains(network)) {
+        return std::nullopt;
     }
-    const auto range = group.addresses.constFind(network);
+    // In this copy, the group takes only the addresses that have been chosen so far.
+    Castle chosen = castle;
+    AddressList &own = std::ranges::find(chosen.groups, group.key, &Group::key)->addresses[network];
+    own = {};
     const Cidr cidr = castle.networks.value(network).cidr;
-    if (range != group.addresses.cend() && castle.networks.contains(network)) {
-        const AddressRange longer = rangeFrom(range->first(), quint64(std::max(needed, 1)));
-        const auto isMet = [&longer](const AddressRange &used) { return used.overlaps(longer); };
-        Group grown = group;
-        grown.addresses.insert(network, longer);
-        if (cidr.contains(longer.first()) && cidr.contains(longer.last())
-            && std::ranges::none_of(usedIn(others, network), isMet)
-            && hasAddressesFor(castle, grown, network, needed)) {
-            return longer;
+    const QList<AddressRange> taken = takenIn(chosen, network);
+    const auto isFree = [&](const std::optional<IpAddress> &address) {
+        return address && cidr.contains(*address) && !own.contains(*address)
+            && std::ranges::none_of(
+                taken, [&](const AddressRange &it) { return it.contains(*address); });
+    };
+    const AddressList old = group.addresses.value(network);
+    const QList<IpAddress> servers = foreignIn(castle, network);
+    const int count = std::max(group.count, 1);
+    QList<std::optional<IpAddress>> addresses; // by ordinal - 1, with the spare ones
+    for (int i = 0; i < count || (i < kMaximumGroupCount && isFree(old.at(quint64(i)))); ++i) {
+        const auto address = old.at(quint64(i));
+        const bool isLeftToServer
+            = address && group.overrides.value(i + 1).absent && servers.contains(*address);
+        addresses.append(i < pinned || isLeftToServer || isFree(address) ? address : std::nullopt);
+        if (addresses.last()) {
+            own.append(singleAddress(*address));
         }
     }
-    return freeRange(others, network, needed, needed);
+    AddressList fitted;
+    for (qsizetype i = 0; i < addresses.size(); ++i) {
+        if (!addresses.at(i) && i > 0 && isFree(addresses.at(i - 1)->advanced(1))) {
+            addresses[i] = addresses.at(i - 1)->advanced(1);
+            own.append(singleAddress(*addresses.at(i)));
+        } else if (!addresses.at(i)) {
+            const auto rest = addresses.sliced(i);
+            const int missing = int(std::ranges::count(rest, std::optional<IpAddress>()));
+            const int spare = missing == rest.size() ? std::max(count / 2, kLeastSpare) : 0;
+            const auto range = freeRange(chosen, network, missing + spare, 1);
+            if (!range) {
+                return std::nullopt;
+            }
+            const qsizetype given = spare > 0 ? qsizetype(range->size()) : 1;
+            addresses.resize(std::max(addresses.size(), i + given));
+            for (qsizetype k = 0; k < given; ++k) {
+                addresses[i + k] = range->at(quint64(k));
+            }
+            own.append(rangeFrom(range->first(), quint64(given)));
+        }
+        fitted.append(singleAddress(*addresses.at(i)));
+    }
+    return fitted;
 }
 
 Cidr freeNetwork(const Castle &castle)

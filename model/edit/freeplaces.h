@@ -21,10 +21,11 @@ namespace castello {
     const Castle &castle, const QString &network, int wanted, int needed);
 [[nodiscard]] std::optional<IpAddress> freeAddress(const Castle &castle, const QString &network);
 
-/// A group's range for `needed` machines: longer at its end where that is free, so that no machine
-/// moves, another one otherwise.
-[[nodiscard]] std::optional<AddressRange> grownRange(
-    const Castle &castle, const Group &group, const QString &network, int needed);
+/// The group's addresses, repaired and extended so that each of its machines has a usable one.
+/// A machine gets another address only if its own cannot be used, and the first `pinned` machines
+/// never do. A new range has room to grow. Nothing when the network is full.
+[[nodiscard]] std::optional<AddressList> fittedAddresses(
+    const Castle &castle, const Group &group, const QString &network, int pinned = 0);
 
 /// Whether a group's range has an address for each of `count` machines, and none of them belongs to
 /// a server that the castle only uses.

@@ -40,7 +40,7 @@ void removeProvider(Castle &castle, const QString &key)
 void dropOwnEndpoint(Castle &castle, const Group &group)
 {
     const auto &address = castle.cluster.endpoint.address;
-    const auto hasIt = [&address](const AddressRange &range) { return range.contains(*address); };
+    const auto hasIt = [&address](const AddressList &list) { return list.contains(*address); };
     if (address && std::ranges::any_of(group.addresses, hasIt)) {
         castle.cluster.endpoint = {};
     }

@@ -19,7 +19,7 @@ Castle withAddressedMachines(Castle castle)
 {
     castle.groups.removeIf([](const Group &group) {
         return group.addresses.isEmpty()
-            || std::ranges::any_of(group.addresses, [&group](const AddressRange &range) {
+            || std::ranges::any_of(group.addresses, [&group](const AddressList &range) {
                    return group.count > 0 && !range.at(quint64(group.count - 1));
                });
     });

@@ -27,10 +27,7 @@ Result<AddressRange> AddressRange::parse(QStringView text)
                 "castello::AddressRange", "The range “%1” ends before it starts; write %2-%3")
                 .arg(text, last->toString(), first->toString()));
     }
-    AddressRange range;
-    range.m_first = *first;
-    range.m_last = *last;
-    return range;
+    return AddressRange(*first, *last);
 }
 
 quint64 AddressRange::size() const

@@ -13,6 +13,13 @@ namespace castello {
 class AddressRange
 {
 public:
+    AddressRange() = default;
+    /// Precondition: both are of one family, and `first` is not above `last`.
+    AddressRange(const IpAddress &first, const IpAddress &last)
+        : m_first(first)
+        , m_last(last)
+    { }
+
     /// Errors: InvalidInput (mixed families, end before start).
     [[nodiscard]] static Result<AddressRange> parse(QStringView text);
 

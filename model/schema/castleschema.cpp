@@ -179,6 +179,7 @@ FieldKind CastleSchema::kindOf(const Place &place)
         {u"pairs"_s, FieldKind::Pairs},
         {u"patches"_s, FieldKind::Fixed},
         {u"range"_s, FieldKind::AddressRange},
+        {u"rangeList"_s, FieldKind::AddressRange},
         {u"ranges"_s, FieldKind::List},
         {u"recipient"_s, FieldKind::Recipient},
         {u"values"_s, FieldKind::Fixed},

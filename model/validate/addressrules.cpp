@@ -129,7 +129,8 @@ void checkGroupAddresses(const Castle &castle, Findings &findings)
                         .arg(key, castle.networks.keys().join(u", "_s)));
                 continue;
             }
-            if (!isWithin(range, network->cidr)) {
+            if (!std::ranges::all_of(range.ranges(),
+                    [&](const AddressRange &it) { return isWithin(it, network->cidr); })) {
                 findings.error("address-outside",
                     path,
                     Text::tr("The address range %1 is not inside the network %2")

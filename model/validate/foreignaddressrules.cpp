@@ -60,7 +60,8 @@ std::optional<Clash> clash(
     }
     const Group &group = *castle.findGroup(use.path.at(1));
     const auto place = placeInNetwork(castle.networks.value(use.network), server.address);
-    const auto ordinal = place ? ordinalAt(group, use.network, *place) : std::nullopt;
+    const auto ordinal = place && use.range.contains(*place) ? ordinalAt(group, use.network, *place)
+                                                             : std::nullopt;
     if (!ordinal) {
         return std::nullopt;
     }

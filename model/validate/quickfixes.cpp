@@ -129,17 +129,46 @@ Fix takeFreeAddresses(const Castle &castle, const QString &group, const QString 
 {
     Castle after = castle;
     Group &changed = *groupAt(after, group);
-    const auto range = grownRange(castle, changed, network, std::max(changed.count, 1));
-    if (!range) {
+    const auto fitted = fittedAddresses(castle, changed, network);
+    if (!fitted) {
         return {};
     }
-    changed.addresses.insert(network, *range);
-    return ifChanged(Text::tr("Set the value to %1").arg(range->toString()), castle, after);
+    const AddressList before = std::exchange(changed.addresses[network], *fitted);
+    QStringList moved;
+    for (int ordinal = 1; ordinal <= changed.count; ++ordinal) {
+        const auto address = before.at(quint64(ordinal - 1));
+        if (address && address != fitted->at(quint64(ordinal - 1))
+            && !changed.overrides.value(ordinal).absent) {
+            moved.append(machineName(changed, ordinal));
+        }
+    }
+    return ifChanged(moved.isEmpty() ? Text::tr("Set the value to %1").arg(fitted->toString())
+            : moved.size() == 1
+            ? Text::tr("Change the address of %1").arg(moved.first())
+            : Text::tr("Change the addresses of %n machine(s)", nullptr, int(moved.size())),
+        castle,
+        after);
 }
 
 Fix moveAway(const Castle &castle, const AddressUse &use)
 {
     if (use.path.first() == u"groups") {
+        // Spare addresses of another group are given up before any machine moves.
+        for (const Group &other : castle.groups) {
+            const AddressList list = other.addresses.value(use.network);
+            AddressList needed;
+            for (quint64 i = 0; i < std::min(list.size(), quint64(std::max(other.count, 1))); ++i) {
+                needed.append(singleAddress(*list.at(i)));
+            }
+            const auto overlaps = [&use](const AddressRange &it) { return it.overlaps(use.range); };
+            if (other.key != use.path.at(1) && std::ranges::any_of(list.ranges(), overlaps)
+                && std::ranges::none_of(needed.ranges(), overlaps)) {
+                Castle after = castle;
+                groupAt(after, other.key)->addresses.insert(use.network, needed);
+                return ifChanged(
+                    Text::tr("Release the spare addresses of %1").arg(other.key), castle, after);
+            }
+        }
         return takeFreeAddresses(castle, use.path.at(1), use.network);
     }
     return use.path.first() == u"cluster" ? addEndpoint(castle) : Fix();

@@ -12,11 +12,22 @@ locals {
 
   # The first and the last address of every range, as numbers.
   numbers = {
-    for address in toset(flatten([for group in var.groups : [for range in group.addresses : split("-", range)]])) :
+    for address in toset(flatten([for group in var.groups : [for ranges in group.addresses : regexall("[^-, ]+", ranges)]])) :
     address => !strcontains(address, ":") ? sum([for i, octet in split(".", address) : octet * pow(256, 3 - i)]) : parseint(join("", [
       for part in compact(split(":", replace(address, "::", ":${join(":", [for i in range(8 - length(compact(split(":", address)))) : "0"])}:"))) :
       substr("000${part}", -4, 4)
     ]), 16)
+  }
+
+  # The addresses of each group's machines in each network, as numbers.
+  group_numbers = {
+    for key, group in var.groups : key => {
+      for network, ranges in group.addresses : network => flatten([
+        for ends in [for part in split(",", ranges) : regexall("[^- ]+", part)] : [
+          for i in range(min(group.count, local.numbers[reverse(ends)[0]] - local.numbers[ends[0]] + 1)) : local.numbers[ends[0]] + i
+        ]
+      ])
+    }
   }
 
   places = merge([
@@ -29,8 +40,8 @@ locals {
         found = lookup(var.found, "${key}-${n}", null)
         uuid  = uuidv5(var.castle.id, "${coalesce(group.id, key)}/${n}")
         addresses = {
-          for network, range in group.addresses :
-          network => cidrhost(strcontains(range, ":") ? "::/0" : "0.0.0.0/0", local.numbers[split("-", range)[0]] + n - 1)
+          for network, ranges in group.addresses :
+          network => cidrhost(strcontains(ranges, ":") ? "::/0" : "0.0.0.0/0", element(local.group_numbers[key][network], n - 1))
         }
       } if !try(group.machines["${key}-${n}"].absent, false)
     }

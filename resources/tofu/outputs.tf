@@ -9,10 +9,7 @@ output "machines" {
 
   precondition {
     condition = alltrue(flatten([
-      for group in var.groups : [
-        for range in group.addresses :
-        local.numbers[split("-", range)[0]] + group.count - 1 <= local.numbers[reverse(split("-", range))[0]]
-      ]
+      for key, group in var.groups : [for numbers in local.group_numbers[key] : length(numbers) >= group.count]
     ]))
     error_message = "A group has more machines than addresses. Enlarge its address range."
   }

@@ -92,7 +92,7 @@ variable "groups" {
     role        = string
     count       = number
     hosts       = list(string)              # SERVER/NODE, assigned round-robin
-    addresses   = map(string)               # network → FIRST-LAST
+    addresses   = map(string)               # network → FIRST-LAST, or several with commas
     cards       = optional(map(number), {}) # network → number from which the MAC address is derived; 0 is the first interface
     vmids       = optional(string)          # FIRST-LAST; default: any free VMIDs
     cores       = number

@@ -251,7 +251,11 @@ void ProblemsPanel::fix(const QModelIndex &shown)
 
 void ProblemsPanel::fixAll()
 {
-    if (const auto change = allFixes(m_workspace->session.document())) {
+    const LiveState &live = m_workspace->live;
+    QList<Machine> deployed
+        = machinesOf(live.deployed() ? live.deployed()->castle : m_workspace->session.castle());
+    deployed.removeIf([&live](const Machine &it) { return live.vmOf(it.id) == nullptr; });
+    if (const auto change = allFixes(m_workspace->session.document(), deployed)) {
         applyQuickFix(m_workspace, *change, this);
     }
 }

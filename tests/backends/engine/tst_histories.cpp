@@ -119,7 +119,7 @@ private:
 
     void toggleAddresses(Group &group, const QString &one, const QString &other)
     {
-        AddressRange &range = group.addresses[u"lan"_s];
+        AddressList &range = group.addresses[u"lan"_s];
         range = parsed<AddressRange>(range == parsed<AddressRange>(one) ? other : one);
         log << u"new addresses for "_s + group.key;
     }

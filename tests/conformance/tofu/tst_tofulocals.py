@@ -10,15 +10,26 @@ from workbench import SOURCE, SampleCase
 
 
 class TofuLocals(SampleCase):
-    def test_the_media_server_plans(self):
-        self.castle.write_text((SOURCE / "resources/samples/media.castle.yaml").read_text())
-        self.ok(self.bench.run("export", "tofu", self.castle, "--out", "project", "--provider", "lab", "--offline"))
-        project = self.bench.folder / "project"
+    def plan_output(self, value):
+        self.ok(self.bench.run("export", "tofu", self.castle, "--out", self._testMethodName, "--provider", "lab", "--offline"))
+        project = self.bench.folder / self._testMethodName
         for name in ("proxmox-home", "schematic", "talos", "versions"):
             (project / f"{name}.tf").unlink()
-        (project / "secrets.tf").write_text('locals { logins = {} }\noutput "gpu" { value = local.machines["gpu-1"] }\n')
-        plan = self.ok(self.bench.run("lab", "exec", "--", shutil.which("tofu"), f"-chdir={project}", "plan", "-no-color"))
-        self.assertRegex(plan.out, r'(?s)raw += true.*"tank".*pci_devices += \[\s+\+ "gpu"')
+        (project / "secrets.tf").write_text(f'locals {{ logins = {{}} }}\noutput "tested" {{ value = {value} }}\n')
+        return self.ok(self.bench.run("lab", "exec", "--", shutil.which("tofu"), f"-chdir={project}", "plan", "-no-color")).out
+
+    def setUp(self):
+        super().setUp()
+        self.castle.write_text((SOURCE / "resources/samples/media.castle.yaml").read_text())
+
+    def test_the_media_server_plans(self):
+        self.assertRegex(self.plan_output('local.machines["gpu-1"]'), r'(?s)raw += true.*"tank".*pci_devices += \[\s+\+ "gpu"')
+
+    def test_a_group_continues_in_its_second_range(self):
+        self.ok(self.bench.run("set", self.castle, "groups.gpu.addresses.lan", "192.168.1.201, 192.168.1.211-192.168.1.215"))
+        self.ok(self.bench.run("set", self.castle, "groups.gpu.count", "3"))
+        plan = self.plan_output('join(" ", [for n in [1, 2, 3] : local.places["gpu-${n}"].addresses.lan])')
+        self.assertIn("192.168.1.201 192.168.1.211 192.168.1.212", plan)
 
 
 if __name__ == "__main__":

@@ -47,7 +47,11 @@ const QMap<QString, Choice> kChoices {
     {u"a new group"_s, [](const Castle &castle) { return freeRange(castle, kLan, 5, 3); }},
     {u"a pool"_s, [](const Castle &castle) { return lastFreeRange(castle, kLan, 11, 1); }},
     {u"a group that grows"_s,
-        [](const Castle &castle) { return grownRange(castle, castle.groups.at(1), kLan, 40); }},
+        [](const Castle &castle) -> std::optional<AddressRange> {
+            Group group = castle.groups.at(1);
+            group.count = 40;
+            return fittedAddresses(castle, group, kLan).value().ranges().last();
+        }},
 };
 
 } // namespace
@@ -100,7 +104,8 @@ void TestFreePlaces::aGroupGrowsAroundAServer()
         DocumentChange {u"move"_s, {{u"providers.home.url"_s, u"https://192.168.1.160:8006"_s}}}));
     // Within the range, and still no machine's: the group has three.
     QVERIFY(document.change(setGroupCount(document.castle(), u"groups.worker"_s, 8)));
-    const AddressRange range = document.castle().groups.at(1).addresses.value(kLan);
+    const AddressList range = document.castle().groups.at(1).addresses.value(kLan);
+    QCOMPARE(range.at(0)->toString(), u"192.168.1.155"_s);
     QVERIFY2(
         !range.contains(IpAddress::parse(u"192.168.1.160").value()), qPrintable(range.toString()));
     QCOMPARE(document.rules(), QStringList());

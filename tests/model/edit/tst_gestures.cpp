@@ -318,9 +318,9 @@ void TestGestures::growsRangesWithACount()
     const Group workers = document.castle().groups.at(1);
     QCOMPARE(workers.addresses.value(u"lan"_s).toString(), u"192.168.1.155-192.168.1.194"_s);
     QVERIFY(document.change(setGroupCount(document.castle(), u"groups.controlplane"_s, 5)));
-    // The workers are in the way: other addresses for all of them.
+    // The workers are in the way, so the group gets a second range.
     QCOMPARE(document.castle().groups.at(0).addresses.value(u"lan"_s).toString(),
-        u"192.168.1.195-192.168.1.199"_s);
+        u"192.168.1.151-192.168.1.154, 192.168.1.195-192.168.1.197"_s);
     QCOMPARE(document.rules(), QStringList());
     QVERIFY(document.change(setGroupCount(document.castle(), u"groups.worker"_s, 500)));
     QVERIFY(document.rules().contains(u"addresses-too-few"_s));

@@ -49,7 +49,7 @@ void changeSomething(Castle &castle)
         addWorkers(castle);
         break;
     case 1:
-        setCount(castle, group, anyUpTo(usualAddressCount(group.role)));
+        setCount(castle, group, anyUpTo(usualAddressCount(group.role) + 5));
         break;
     case 2:
         group.key = u"renamed%1"_s.arg(anyUpTo(1'000'000)); // its id stays

@@ -188,7 +188,7 @@ void TestImportCastle::takesOurOwnConfigsBack()
         QCOMPARE(group.role, original.groups.at(i).role);
         QCOMPARE(group.count, original.groups.at(i).count);
         QCOMPARE(group.labels, original.groups.at(i).labels);
-        QCOMPARE(group.addresses.first().first(), original.groups.at(i).addresses.first().first());
+        QCOMPARE(group.addresses.first().at(0), original.groups.at(i).addresses.first().at(0));
         QVERIFY2(group.patches.isEmpty() && group.overrides.isEmpty(), read.text);
     }
     const Network lan = castle.networks.value(u"lan"_s);

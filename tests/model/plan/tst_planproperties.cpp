@@ -139,10 +139,10 @@ Castle edited(Castle castle)
             group.overrides[2].memory = Mebibytes::fromGibibytes(9);
         }
         if (chance(4)) {
-            AddressRange &range = group.addresses[u"lan"_s];
-            range = AddressRange::parse(
+            const AddressRange range = group.addresses[u"lan"_s].ranges().first();
+            group.addresses[u"lan"_s] = AddressRange::parse(
                 u"%1-%2"_s.arg(range.at(1)->toString(), range.last().toString()))
-                        .value();
+                                            .value();
         }
         if (chance(4)) {
             group.key += u"s"_s;

@@ -307,7 +307,7 @@ void TestValidate::roomForMoreMachinesMayHoldAServer()
     QCOMPARE(findings.first().rule, u"address-duplicate"_s);
     QCOMPARE(findings.first().severity, Severity::Warning);
     QVERIFY(findings.first().fix);
-    QCOMPARE(findings.first().fix->edits.first().yaml, u"192.168.1.155-192.168.1.157"_s);
+    QCOMPARE(findings.first().fix->edits.first().yaml, u"192.168.1.155-192.168.1.169"_s);
 }
 
 void TestValidate::aDestroyNeedsLess()

@@ -191,8 +191,11 @@ void TestProblems::asksBeforeItReaddressesWhatRuns()
     QVERIFY(m_workspace->session.change({u"Move the network"_s,
         {{u"networks.lan.cidr"_s, u"10.0.0.0/24"_s}, {u"networks.lan.gateway"_s, u"10.0.0.1"_s}}}));
     const QByteArray moved = m_workspace->session.text();
-    auto *fixAll = m_panel->findChild<QPushButton *>(u"problemsFixAll"_s);
-    QTest::mouseClick(fixAll, Qt::LeftButton);
+    const QList<Diagnostic> problems = m_workspace->problems();
+    const auto ofWorkers = std::ranges::find_if(problems,
+        [](const Diagnostic &it) { return it.fix && it.subject.startsWith(u"groups.worker"); });
+    QVERIFY(ofWorkers != problems.end());
+    applyQuickFix(&*m_workspace, *ofWorkers->fix, &*m_panel);
     auto *question = m_panel->findChild<QMessageBox *>(u"readdressQuestion"_s);
     QVERIFY(question);
     QVERIFY(question->informativeText().contains(u"worker-1"_s));
