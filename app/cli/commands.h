@@ -43,6 +43,8 @@ namespace castello::cli {
     Arguments arguments, const Console *console, std::stop_token stop);
 [[nodiscard]] Async<int> backup(Arguments arguments, const Console *console, std::stop_token stop);
 [[nodiscard]] Async<int> backups(Arguments arguments, const Console *console, std::stop_token stop);
+[[nodiscard]] Async<int> volumesList(
+    Arguments arguments, const Console *console, std::stop_token stop);
 [[nodiscard]] Async<int> upkeep(Arguments arguments, const Console *console, std::stop_token stop);
 [[nodiscard]] Async<int> versions(
     Arguments arguments, const Console *console, std::stop_token stop);

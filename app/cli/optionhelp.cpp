@@ -31,7 +31,8 @@ static QList<OptionHelp> makeOptionHelp()
         {u"without-data"_s, {}, Text::tr("Skip the final backup of the volumes.")},
         {u"allow-data-loss"_s,
             {},
-            Text::tr("Continue although the volumes named in the plan lose their last replica.")},
+            Text::tr("Continue although the volumes named in the plan lose their last replica or "
+                     "are replaced by empty ones.")},
         {u"resolve"_s,
             u"SIDE"_s,
             Text::tr("Resolve conflicts with edits in the workloads repository: castle uses the "

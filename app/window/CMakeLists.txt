@@ -22,6 +22,7 @@ target_sources(castello_window PRIVATE
     commands/importpage.cpp
     commands/jobcommands.cpp
     commands/kubeconfigcommand.cpp
+    commands/leftvolumesdialog.cpp
     commands/maintenancecommands.cpp
     commands/migratecommand.cpp
     commands/movecommand.cpp

@@ -99,6 +99,7 @@ target_sources(castello_engine PRIVATE
     volumes/claims.cpp
     volumes/feature.cpp
     volumes/lastbackup.cpp
+    volumes/leftvolumes.cpp
     volumes/longhorn.cpp
     volumes/longhornnodes.cpp
     volumes/replicaobserver.cpp

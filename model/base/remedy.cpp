@@ -25,6 +25,7 @@ struct CommandForm
 constexpr auto kCommandForms = std::to_array<CommandForm>({
     {Suggestion::AddImage, "images add"},
     {Suggestion::Adopt, "adopt", "MACHINE VM"},
+    {Suggestion::AttachVolume, "volumes attach", "VOLUME PVC"},
     {Suggestion::Backup, "backup"},
     {Suggestion::Backups, "backups"},
     {Suggestion::Deploy, "deploy"},
@@ -38,6 +39,7 @@ constexpr auto kCommandForms = std::to_array<CommandForm>({
     {Suggestion::Health, "health"},
     {Suggestion::HealthOfAll, "health", "", "--all"},
     {Suggestion::Kubeconfig, "kubeconfig"},
+    {Suggestion::ListVolumes, "volumes list"},
     {Suggestion::Logs, "logs", "NAME"},
     {Suggestion::NewClusterIdentity, "identity cluster", "", "", false},
     {Suggestion::OutOfService, "out-of-service", "MACHINE"},

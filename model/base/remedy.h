@@ -23,6 +23,7 @@ struct CommandScope
 enum class Suggestion {
     AddImage,
     Adopt,
+    AttachVolume,
     Backup,
     Backups,
     Deploy,
@@ -36,6 +37,7 @@ enum class Suggestion {
     Health,
     HealthOfAll,
     Kubeconfig,
+    ListVolumes,
     Logs,
     NewClusterIdentity,
     OutOfService,

@@ -247,6 +247,10 @@ struct ObservedGitOps
     /// Whether the running Traefik accepts the PROXY protocol; nothing = not known. Asked only
     /// behind a provider's load balancer.
     std::optional<bool> acceptsProxyProtocol {};
+    /// The PVCs (`NAMESPACE/NAME`) that the last push generated and the castle no longer has, with
+    /// their sizes in bytes, and those that are new since then.
+    QMap<QString, qint64> removedClaims {};
+    QStringList addedClaims {};
     QList<GitConflict> conflicts {};
     std::optional<ConflictSide> conflictWinner {}; ///< `changes` resolve the conflicts that way
     QList<GitConflict> overrides {}; ///< generated fields that were edited in Git, and stay so

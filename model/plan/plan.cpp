@@ -122,8 +122,17 @@ QString title(const Step &step)
 
 QString toString(VolumeChange::Fate fate)
 {
-    constexpr std::array kNames {"backed-up", "restored", "left-at-backup", "lost"};
+    constexpr std::array kNames {
+        "backed-up", "restored", "left-at-backup", "lost", "left-behind", "replaced"};
     return QString::fromLatin1(kNames.at(size_t(fate)));
+}
+
+Action actionOf(VolumeChange::Fate fate)
+{
+    using enum VolumeChange::Fate;
+    return fate == Restored                      ? Action::Create
+        : fate == BackedUp || fate == LeftBehind ? Action::Update
+                                                 : Action::Delete;
 }
 
 QString toText(const VolumeChange &change)
@@ -148,6 +157,11 @@ QString toText(const VolumeChange &change)
     case VolumeChange::Fate::LeftAtBackup:
         return Text::tr("%1, the volume was last backed up %2; data written since then is lost")
             .arg(size, time);
+    case VolumeChange::Fate::LeftBehind:
+    case VolumeChange::Fate::Replaced:
+        return Text::tr(
+            "%1, the volume is left behind; it keeps its data, but no application uses it")
+            .arg(size);
     case VolumeChange::Fate::Lost:
         break;
     }
@@ -170,7 +184,18 @@ QStringList Plan::lostVolumes() const
 {
     QStringList names;
     for (const VolumeChange &volume : volumes) {
-        if (purpose == Purpose::Deploy && volume.fate != VolumeChange::Fate::Restored) {
+        if (purpose == Purpose::Deploy && actionOf(volume.fate) == Action::Delete) {
+            names.append(volume.name);
+        }
+    }
+    return names;
+}
+
+QStringList Plan::volumesWith(VolumeChange::Fate fate) const
+{
+    QStringList names;
+    for (const VolumeChange &volume : volumes) {
+        if (volume.fate == fate) {
             names.append(volume.name);
         }
     }

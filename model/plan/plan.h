@@ -78,6 +78,8 @@ struct VolumeChange
         Restored,
         LeftAtBackup, ///< what was written since is lost
         Lost,
+        LeftBehind, ///< it keeps its data, and no application uses it any more
+        Replaced, ///< the same while another volume starts empty, as after a rename
     };
     QString name; ///< its claim, if it has one
     qint64 bytes = 0;
@@ -123,8 +125,9 @@ struct Plan
     [[nodiscard]] bool hasChanges() const;
     /// Whether it changes nothing but the list of volumes beside the castle.
     [[nodiscard]] bool onlyListsVolumes() const;
-    /// The volumes that a deploy loses as a side effect of removing or recreating machines.
+    /// The volumes whose data the applications lose as a side effect of a deploy.
     [[nodiscard]] QStringList lostVolumes() const;
+    [[nodiscard]] QStringList volumesWith(VolumeChange::Fate fate) const;
     [[nodiscard]] const Step *findStep(const StepId &id) const;
 };
 
@@ -138,6 +141,8 @@ struct Plan
 [[nodiscard]] QString toString(Action action); ///< stable name: `create`, `no-op`
 [[nodiscard]] QString title(const Step &step); ///< translated: “Create VM worker-4”
 [[nodiscard]] QString toString(VolumeChange::Fate fate); ///< stable name: `backed-up`
+/// Create for a restore, Delete for a loss, and Update where the data is kept.
+[[nodiscard]] Action actionOf(VolumeChange::Fate fate);
 /// Translated: its size and its fate.
 [[nodiscard]] QString toText(const VolumeChange &change);
 

@@ -174,6 +174,7 @@ Result<Plan> planDeploy(const Castle &castle, const ObservedWorld &world)
     }
     addKeeping(draft);
     addRestores(draft);
+    addVolumesLeftBehind(draft);
     addMachineChanges(draft);
     addTofuRenewal(draft);
     addUnlistedKustomizations(draft);

@@ -104,6 +104,9 @@ QString dataSentence(const Plan &plan)
                 ? Text::tr("%n volume(s) with only an older backup", nullptr, count(LeftAtBackup))
                 : QString(),
             count(Lost) > 0 ? Text::tr("%n volume(s) lost", nullptr, count(Lost)) : QString(),
+            count(LeftBehind) + count(Replaced) > 0
+                ? Text::tr("%n volume(s) left behind", nullptr, count(LeftBehind) + count(Replaced))
+                : QString(),
             machines > 0
                 ? Text::tr("the disks of %n machine(s) are deleted for good", nullptr, machines)
                 : QString(),

@@ -161,6 +161,43 @@ void addRestores(PlanDraft &draft)
     }
 }
 
+void addVolumesLeftBehind(PlanDraft &draft)
+{
+    const ObservedVolumes &seen = draft.world.volumes;
+    if (!draft.world.gitOps || !draft.castle.components.longhorn) {
+        return;
+    }
+    const bool mayBeHidden = seen.cluster.isEmpty() && !draft.ownership.ours.isEmpty();
+    const QList<KeptVolume> awaited = seen.awaited();
+    const auto exists = [&](const QString &claim) {
+        return seen.holderOf(claim) || std::ranges::contains(awaited, claim, &KeptVolume::claim);
+    };
+    QStringList empty = draft.world.gitOps->addedClaims;
+    empty.removeIf(exists);
+    QStringList left;
+    for (const auto &[claim, bytes] : draft.world.gitOps->removedClaims.asKeyValueRange()) {
+        if (mayBeHidden || exists(claim)) {
+            left.append(claim);
+            draft.plan.volumes.append(
+                {claim, bytes, empty.isEmpty() ? VolumeFate::LeftBehind : VolumeFate::Replaced});
+        }
+    }
+    if (!left.isEmpty() && empty.isEmpty()) {
+        draft.plan.notes.append({Text::tr("the volumes that are left behind still use disk space"),
+            {Text::tr("To list, attach or delete them after the deploy, run"),
+                SuggestedCommand {Suggestion::ListVolumes, draft.world.scope}}});
+    } else if (!left.isEmpty()) {
+        draft.plan.notes.append(
+            {Text::tr("these volumes start empty: %1. They do not get the data of %2")
+                    .arg(empty.join(u", "), left.join(u", ")),
+                {Text::tr("If you renamed an application or a volume, attach the old volume after "
+                          "the deploy"),
+                    SuggestedCommand {Suggestion::AttachVolume,
+                        draft.world.scope,
+                        left.size() == 1 && empty.size() == 1 ? left + empty : QStringList()}}});
+    }
+}
+
 QList<StepId> addLastBackup(PlanDraft &draft, const QList<StepId> &after)
 {
     const ObservedVolumes &seen = draft.world.volumes;

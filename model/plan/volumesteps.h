@@ -17,4 +17,7 @@ void addRestores(PlanDraft &draft);
 /// The same destroy without its last backup. The backups that exist are still listed.
 [[nodiscard]] Plan withoutData(Plan plan);
 
+/// Names the volumes that the castle's applications stop using.
+void addVolumesLeftBehind(PlanDraft &draft);
+
 } // namespace castello

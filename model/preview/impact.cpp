@@ -111,6 +111,13 @@ Impact dataImpact(const Plan &plan, const ImpactBasis &basis)
             Text::tr("%n volume(s) lose data", nullptr, int(lost.size())),
             Text::tr("These volumes lose all data that is not in a backup: %1.").arg(someOf(lost))};
     }
+    if (const QStringList replaced = plan.volumesWith(Replaced); !replaced.isEmpty()) {
+        return {Topic::DataLoss,
+            Level::Danger,
+            Text::tr("%n volume(s) replaced by empty ones", nullptr, int(replaced.size())),
+            Text::tr("The data stays in these volumes, which no application uses afterwards: %1.")
+                .arg(someOf(replaced))};
+    }
     if (machines > 0 && !basis.areVolumesKnown) {
         return {Topic::DataLoss,
             Level::Unknown,
@@ -125,6 +132,13 @@ Impact dataImpact(const Plan &plan, const ImpactBasis &basis)
             (machines > 0 ? disks + u". "_s : QString())
                 + Text::tr("A Helm chart may delete its PVCs when it is removed: %1.")
                     .arg(someOf(charts))};
+    }
+    if (const QStringList left = plan.volumesWith(LeftBehind); machines == 0 && !left.isEmpty()) {
+        return {Topic::DataLoss,
+            Level::Caution,
+            Text::tr("%n volume(s) left behind", nullptr, int(left.size())),
+            Text::tr("The data stays in these volumes, which no application uses afterwards: %1.")
+                .arg(someOf(left))};
     }
     if (machines == 0) {
         return {Topic::DataLoss,

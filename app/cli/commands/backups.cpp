@@ -49,6 +49,28 @@ Async<int> backups(Arguments arguments, const Console *console, std::stop_token 
     co_return 0;
 }
 
+Async<int> volumesList(Arguments arguments, const Console *console, std::stop_token stop)
+{
+    CASTELLO_CO_TRY(site, openLivingCastle(arguments, console, stop));
+    CASTELLO_CO_TRY(inventory, listVolumes(site, stop));
+    QJsonArray json;
+    for (const LivingVolume &volume : inventory.inUse + inventory.leftBehind) {
+        const bool isLeft = inventory.leftBehind.contains(volume);
+        console->print(u"%1 (%2)  %3"_s.arg(volume.name(),
+            Mebibytes {volume.bytes >> 20}.toString(),
+            isLeft ? Text::tr("left behind", "volume") : Text::tr("in use", "volume")));
+        json.append(QJsonObject {{u"claim"_s, volume.claim},
+            {u"volume"_s, volume.volume},
+            {u"bytes"_s, volume.bytes},
+            {u"leftBehind"_s, isLeft}});
+    }
+    if (json.isEmpty()) {
+        console->print(Text::tr("The cluster has no Longhorn volumes."));
+    }
+    console->printJson({{u"volumes"_s, json}});
+    co_return 0;
+}
+
 Async<int> backup(Arguments arguments, const Console *console, std::stop_token stop)
 {
     CASTELLO_CO_TRY(site, openLivingCastle(arguments, console, stop));

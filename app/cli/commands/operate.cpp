@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Castello developers
 // SPDX-License-Identifier: Apache-2.0
-// castello restart, cordon, drain, uncordon, scale, out-of-service and restore.
+// castello restart, cordon, drain, uncordon, scale, out-of-service, restore, and volumes attach and
+// delete.
 #include "app/cli/commands.h"
 #include "app/cli/opencastle.h"
 #include "backends/engine/operations/operations.h"
@@ -27,6 +28,12 @@ Result<Operation> operationOf(const Arguments &arguments)
         return Operation {.kind = Kind::Restore,
             .target = arguments.positional.at(1),
             .when = arguments.positional.value(2)};
+    }
+    if (arguments.command.startsWith(u"volumes ")) {
+        return Operation {
+            .kind = arguments.command.endsWith(u"attach") ? Kind::AttachVolume : Kind::DeleteVolume,
+            .target = arguments.positional.at(1),
+            .claim = arguments.positional.value(2)};
     }
     const QString replicas = arguments.positional.value(2, u"0"_s);
     bool isNumber = false;

@@ -43,12 +43,50 @@ CommandGroup backupHelp()
             .description
             = Text::tr("Restores a backup into a new volume and restarts the PVC's pods on it. "
                        "BACKUP is a backup's name or day; the default is the newest backup. The "
-                       "previous volume is kept until you delete it in Longhorn."),
+                       "previous volume is left behind until you delete it."),
             .options = changeOptions(),
             .leastPositional = 2,
             .mostPositional = 3,
             .examples = {{Text::tr("Restore a PVC from the backup of a given day"),
                 u"my.castle.yaml wiki/data 2026-12-24"_s}},
+            .onFailure = refusedText(),
+        },
+        {
+            .name = u"volumes list"_s,
+            .synopsis = u"FILE"_s,
+            .summary = Text::tr("List the volumes, and those left behind"),
+            .description
+            = Text::tr("Lists the cluster's Longhorn volumes. A volume is left behind, with its "
+                       "data, when you remove or rename its application, or restore a backup."),
+            .options = clusterOptions(),
+            .leastPositional = 1,
+            .mostPositional = 1,
+            .examples = {{Text::tr("List all volumes"), u"my.castle.yaml"_s}},
+        },
+        {
+            .name = u"volumes attach"_s,
+            .synopsis = u"FILE VOLUME PVC"_s,
+            .summary = Text::tr("Give a PVC a volume that was left behind"),
+            .description = Text::tr("Binds the PVC to the volume and restarts its pods. The PVC's "
+                                    "previous volume is left behind in turn."),
+            .options = changeOptions(),
+            .leastPositional = 3,
+            .mostPositional = 3,
+            .examples = {{Text::tr("Give a renamed application its data"),
+                u"my.castle.yaml wiki/data docs/data"_s}},
+            .onFailure = refusedText(),
+        },
+        {
+            .name = u"volumes delete"_s,
+            .synopsis = u"FILE VOLUME"_s,
+            .summary = Text::tr("Delete a volume that was left behind"),
+            .description = Text::tr("Deletes the volume with its data. Its backups are kept. A "
+                                    "volume that is in use cannot be deleted."),
+            .options = changeOptions(),
+            .leastPositional = 2,
+            .mostPositional = 2,
+            .examples = {{Text::tr("Delete the volume of a removed application"),
+                u"my.castle.yaml wiki/data"_s}},
             .onFailure = refusedText(),
         },
         {

@@ -282,12 +282,12 @@ std::optional<PlanRow> fluxRow(const Plan &plan)
 PlanRow volumeRow(const VolumeChange &volume)
 {
     using enum VolumeChange::Fate;
-    const Action action = volume.fate == Restored ? Action::Create
-        : volume.fate == BackedUp                 ? Action::Update
-                                                  : Action::Delete;
+    const Action action = actionOf(volume.fate);
     const QString word = volume.fate == Restored ? Text::tr("restore", "action of a plan")
         : volume.fate == BackedUp                ? Text::tr("back up", "action of a plan")
-                                                 : actionWord(action);
+        : volume.fate == LeftBehind || volume.fate == Replaced
+        ? Text::tr("leave", "action of a plan")
+        : actionWord(action);
     return {PlanRow::Kind::Change,
         action,
         word,

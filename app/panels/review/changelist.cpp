@@ -89,13 +89,11 @@ QList<ChangeRow> machineChangeRows(const Plan &plan, const Castle &castle)
 
 QList<ChangeRow> volumeChangeRows(const Plan &plan)
 {
-    using enum VolumeChange::Fate;
+
     QList<ChangeRow> rows;
     for (const VolumeChange &volume : plan.volumes) {
-        const Action action = volume.fate == Restored ? Action::Create
-            : volume.fate == BackedUp                 ? Action::Update
-                                                      : Action::Delete;
-        rows.append({action, u"components.longhorn"_s, {volume.name}, toText(volume)});
+        rows.append(
+            {actionOf(volume.fate), u"components.longhorn"_s, {volume.name}, toText(volume)});
     }
     return rows;
 }
@@ -107,7 +105,12 @@ QList<ChangeRow> fileChangeRows(const Plan &plan, const Castle &castle)
         const Action action = file.kind == FileChange::Kind::Added ? Action::Create
             : file.kind == FileChange::Kind::Deleted               ? Action::Delete
                                                                    : Action::Update;
-        const QString item = itemOfFile(castle, kWorkloadsFolder + file.path);
+        // An application that the castle no longer has is named by its folder.
+        const QStringList folders = file.path.split(u'/');
+        const bool isRemovedApp
+            = action == Action::Delete && folders.size() == 4 && folders.first() == u"apps";
+        const QString item = isRemovedApp ? appPath(folders.at(2))
+                                          : itemOfFile(castle, kWorkloadsFolder + file.path);
         ChangeRow &row = rows[item];
         row.action = row.names.isEmpty() || row.action == action ? action : Action::Update;
         row.item = item;

@@ -40,6 +40,7 @@ constexpr auto kCounterparts = std::to_array<Counterpart>({
     {u"cluster.recover", u"recover"},
     {u"cluster.restart", u"restart"},
     {u"cluster.restore", u"backups,restore"},
+    {u"cluster.leftVolumes", u"volumes list,volumes attach,volumes delete"},
     {u"cluster.scale", u"scale"},
     {u"cluster.shell", u"shell"},
     {u"cluster.uncordon", u"uncordon"},

@@ -7,6 +7,7 @@
 #include "app/widgets/messagearea.h"
 #include "app/window/actionregistry.h"
 #include "app/window/commands/jobcommands.h"
+#include "app/window/commands/leftvolumesdialog.h"
 #include "app/workspace.h"
 #include "backends/engine/operations/takeback.h"
 #include "model/health/rootcauses.h"
@@ -65,6 +66,10 @@ OperationCommands::OperationCommands(
         u"cluster.restore"_s,
         tr("Restore a &backup…"),
         tr("Restores the volume from one of its backups"));
+    add(Kind::AttachVolume,
+        u"cluster.leftVolumes"_s,
+        tr("Volumes left be&hind…"),
+        tr("Lists the volumes that no application uses, to attach or delete them"));
     connect(&workspace->monitor, &CastleMonitor::changed, this, &OperationCommands::followSubject);
     connect(&workspace->monitor,
         &CastleMonitor::subjectChanged,
@@ -124,9 +129,11 @@ void OperationCommands::followSubject()
     for (const Kind kind : {Kind::Cordon, Kind::Drain, Kind::Uncordon, Kind::OutOfService}) {
         need(kind, isMachine, tr("Select a machine first"));
     }
-    need(Kind::Restore,
-        m_workspace->session.castle().components.longhorn.has_value(),
-        tr("The castle has no Longhorn volumes"));
+    for (const Kind kind : {Kind::Restore, Kind::AttachVolume}) {
+        need(kind,
+            m_workspace->session.castle().components.longhorn.has_value(),
+            tr("The castle has no Longhorn volumes"));
+    }
     need(Kind::Scale,
         hasReplicas,
         tr("Select an application, or a Deployment or StatefulSet in Health"));
@@ -141,6 +148,10 @@ void OperationCommands::begin(Operation::Kind kind)
     }
     if (kind == Operation::Kind::Restore) {
         askForVolume(*site);
+        return;
+    }
+    if (kind == Operation::Kind::AttachVolume) {
+        showLeftVolumes(*site);
         return;
     }
     if (!subject) {
@@ -226,6 +237,19 @@ void OperationCommands::askForBackup(const SiteRequest &site, const QString &cla
     showProgress(tr("Looking for backups…"));
 }
 
+void OperationCommands::showLeftVolumes(const SiteRequest &site)
+{
+    m_job.abandon();
+    m_job.startAt<VolumeInventory>(
+        site, listVolumes, [=, this](const Result<VolumeInventory> &found) {
+            if (end(found.transform([](const VolumeInventory &) { }))) {
+                openLeftVolumesDialog(
+                    m_parent, *found, [=, this](const Operation &chosen) { plan(site, chosen); });
+            }
+        });
+    showProgress(tr("Listing the volumes…"));
+}
+
 void OperationCommands::plan(const SiteRequest &site, const Operation &operation)
 {
     m_job.abandon();
@@ -249,7 +273,10 @@ void OperationCommands::plan(const SiteRequest &site, const Operation &operation
                     place,
                     (QStringList {steps} + told->consequences).join(u"\n\n"_s),
                     agreed.isHostOff ? tr("Host %1 has &no power: continue").arg(told->unprovenHost)
-                                     : m_commands[operation.kind]->text().remove(u'…'),
+                        : operation.kind == Operation::Kind::AttachVolume ? tr("&Attach the volume")
+                        : operation.kind == Operation::Kind::DeleteVolume
+                        ? tr("&Delete the volume")
+                        : m_commands[operation.kind]->text().remove(u'…'),
                     operation.kind == Operation::Kind::Uncordon},
                 [=, this] { perform(site, agreed, *told); });
         });

@@ -31,6 +31,7 @@ private:
     void begin(Operation::Kind kind);
     void askForVolume(const SiteRequest &site);
     void askForBackup(const SiteRequest &site, const QString &claim);
+    void showLeftVolumes(const SiteRequest &site);
     void plan(const SiteRequest &site, const Operation &operation);
     void perform(const SiteRequest &site, const Operation &operation, const OperationPlan &agreed);
     void showProgress(const QString &text);

@@ -11,6 +11,7 @@
 #include "backends/engine/volumes/longhorn.h"
 #include "model/base/text.h"
 #include "model/generate/flux/environmentpatch.h"
+#include "model/generate/flux/fluxapps.h"
 #include "model/generate/flux/generateflux.h"
 #include "model/generate/proxy.h"
 #include "model/providers/porting.h"
@@ -288,6 +289,10 @@ Async<void> observeGitOps(ClusterPointer cluster,
         seen.conflicts = update->conflicts;
         seen.conflictWinner = cluster->site->conflictWinner;
         seen.overrides = update->overrides;
+        seen.removedClaims = appClaimsIn(files->generated);
+        seen.addedClaims = appClaims(cluster->castle);
+        seen.addedClaims.removeIf(
+            [&seen](const QString &it) { return seen.removedClaims.remove(it) > 0; });
         seen.takenVersions = cluster->site->takenVersions;
         seen.overruledVersions = update->overruled;
         examineUpdate(*cluster->site, files->branch, update->after, seen);

@@ -7,6 +7,7 @@
 #include "backends/engine/observation/observer.h"
 #include "backends/engine/operations/deathproof.h"
 #include "backends/engine/operations/takeback.h"
+#include "backends/engine/volumes/volumeobserver.h"
 #include "backends/engine/workflow/engine.h"
 #include "backends/http/formencoding.h"
 #include "backends/kubernetes/kubernetesjson.h"
@@ -31,6 +32,7 @@ struct PreparedOperation
     QJsonObject patch {};
     PlannedWorld restart {};
     TakeBack restore {};
+    LivingVolume volume {}; ///< to attach or delete
 };
 
 namespace {
@@ -201,7 +203,7 @@ Async<Prepared> prepareRestore(LookoutPointer lookout, Operation operation, std:
                 .arg(order.backup.name),
             Text::tr("Recreate the PVC for the new volume, and restart its pods")},
         {Text::tr("The application will no longer see data written after the backup. That data "
-                  "stays in the volume %1 until you delete the volume or destroy the cluster.")
+                  "stays in the volume %1, which is listed among the volumes that are left behind.")
                 .arg(order.volume.volume)}};
     if (order.isForeign) {
         told.consequences << Text::tr(
@@ -213,6 +215,41 @@ Async<Prepared> prepareRestore(LookoutPointer lookout, Operation operation, std:
     }
     co_return Prepared {
         .told = told, .items = lookout->seen.itemsIn(claim.section(u'/', 0, 0)), .restore = order};
+}
+
+Result<Prepared> prepareForVolume(
+    const Castle &castle, const VolumeInventory &inventory, const Operation &operation)
+{
+    const auto volume = inventory.findLeftBehind(operation.target);
+    if (!volume) {
+        return std::unexpected(volume.error());
+    }
+    const QString name = volume->name();
+    if (operation.kind == Kind::AttachVolume) {
+        return inventory.findReplaced(operation.claim, *volume)
+            .transform([&](const LivingVolume &old) {
+                const OperationPlan told {
+                    Text::tr("Attach %1 to %2", "volume, PVC").arg(name, old.claim),
+                    {Text::tr("Recreate the PVC for the new volume, and restart its pods")},
+                    {Text::tr(
+                        "The application will no longer see its present data. That data stays in "
+                        "the volume %1, which is listed among the volumes that are left behind.")
+                            .arg(old.volume)}};
+                return Prepared {.told = told, .volume = *volume};
+            });
+    }
+    if (castle.isProtected) {
+        return failure(ErrorCode::Conflict,
+            Text::tr("%1 is protected; set metadata.protected to false first").arg(castle.name));
+    }
+    const QString time = QLocale().toString(volume->backedUpAt.toLocalTime(), QLocale::ShortFormat);
+    const OperationPlan told {Text::tr("Delete the volume %1").arg(name),
+        {Text::tr("Delete the Longhorn volume %1 (%2), with its PersistentVolume and PVC")
+                .arg(volume->volume, Mebibytes {volume->bytes >> 20}.toString())},
+        {time.isEmpty()
+                ? Text::tr("The volume has no backup. Its data is lost.")
+                : Text::tr("Its backups are kept. Data written since %1 is lost.").arg(time)}};
+    return Prepared {.told = told, .volume = *volume};
 }
 
 Async<Prepared> prepareOperation(SitePointer site, Operation operation, std::stop_token stop)
@@ -239,6 +276,9 @@ Async<Prepared> prepareOperation(SitePointer site, Operation operation, std::sto
         prepared = std::unexpected(*seen.kubernetesTrouble);
     } else if (operation.kind == Kind::Restore) {
         prepared = co_await prepareRestore(lookout, operation, stop);
+    } else if (operation.kind == Kind::AttachVolume || operation.kind == Kind::DeleteVolume) {
+        CASTELLO_CO_TRY(inventory, listVolumes(site, stop));
+        prepared = prepareForVolume(site->castle, inventory, operation);
     } else if (operation.kind == Kind::Restart || operation.kind == Kind::Scale) {
         prepared = findWorkload(seen, operation.target).and_then([&](const Workload &workload) {
             return prepareForWorkload(seen, workload, operation);
@@ -285,6 +325,21 @@ Async<void> runRestart(PlannedWorld restart, Say say, std::stop_token stop)
     co_return {};
 }
 
+Async<void> runForVolume(VolumeAccess access, LivingVolume volume, Operation operation)
+{
+    auto change = operation.kind == Kind::AttachVolume
+        ? attachVolume(access, volume, operation.claim)
+        : deleteVolume(access, volume);
+    CASTELLO_CO_CHECK(std::move(change));
+    CASTELLO_CO_TRY(isListChanged, refreshVolumeList(access.cluster, access.stop));
+    if (isListChanged) {
+        if (const auto kept = co_await commitVolumeList(access.cluster->site, access.stop); !kept) {
+            access.say(Text::tr("warning: %1").arg(kept.error().toString()));
+        }
+    }
+    co_return {};
+}
+
 Async<void> runChange(Prepared prepared, Operation operation, Say say, std::stop_token stop)
 {
     const ClusterPointer cluster = prepared.lookout->cluster;
@@ -293,6 +348,10 @@ Async<void> runChange(Prepared prepared, Operation operation, Say say, std::stop
     }
     if (operation.kind == Kind::Restore) {
         co_return co_await takeBack(cluster, prepared.restore, say, stop);
+    }
+    if (operation.kind == Kind::AttachVolume || operation.kind == Kind::DeleteVolume) {
+        CASTELLO_CO_TRY(access, VolumeAccess::open(cluster, say, stop));
+        co_return co_await runForVolume(access, prepared.volume, operation);
     }
     const KubernetesClient kubernetes = *cluster->kubernetes(); // it has answered
     say(prepared.told.steps.first());

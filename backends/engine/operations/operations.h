@@ -10,14 +10,25 @@ namespace castello {
 
 struct Operation
 {
-    enum class Kind { Restart, Cordon, Uncordon, Drain, Scale, OutOfService, Restore };
+    enum class Kind {
+        Restart,
+        Cordon,
+        Uncordon,
+        Drain,
+        Scale,
+        OutOfService,
+        Restore,
+        AttachVolume,
+        DeleteVolume
+    };
     Kind kind = Kind::Restart;
     /// A machine; of Restart and Scale also a workload, as findWorkload knows it; of Restore a
-    /// claim.
+    /// claim; of AttachVolume and DeleteVolume a volume that is left behind.
     QString target;
     int replicas = 0; ///< of Scale
     QString when {}; ///< of Restore, as proposeTakeBack
     bool isHostOff = false; ///< a person vouches for OperationPlan::unprovenHost
+    QString claim {}; ///< of AttachVolume: the PVC that gets the volume
 };
 
 /// What an operation would do; all translated.

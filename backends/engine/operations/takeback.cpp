@@ -79,6 +79,12 @@ Async<QList<ClaimBackups>> backupsByClaim(SitePointer site, std::stop_token stop
     co_return claims;
 }
 
+Async<VolumeInventory> listVolumes(SitePointer site, std::stop_token stop)
+{
+    CASTELLO_CO_TRY(access, accessOf(site, stop));
+    co_return co_await takeVolumeInventory(access);
+}
+
 Async<TakeBack> proposeTakeBack(SitePointer site, QString claim, QString when, std::stop_token stop)
 {
     CASTELLO_CO_TRY(claims, backupsByClaim(site, stop));

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "backends/engine/volumes/backuptarget.h"
+#include "backends/engine/volumes/leftvolumes.h"
 
 namespace castello {
 
@@ -17,6 +18,9 @@ struct ClaimBackups
 /// Of every claim, by name. Errors: NotFound (the castle has no secrets), and those of
 /// lookAtVolumes.
 [[nodiscard]] Async<QList<ClaimBackups>> backupsByClaim(SitePointer site, std::stop_token stop);
+
+/// Errors: as backupsByClaim.
+[[nodiscard]] Async<VolumeInventory> listVolumes(SitePointer site, std::stop_token stop);
 
 /// One claim and one of its backups.
 struct TakeBack

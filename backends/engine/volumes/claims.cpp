@@ -127,12 +127,12 @@ Async<void> moveClaim(VolumeAccess access, KeptVolume volume, QJsonObject anew)
         } else if (!bound.isEmpty()) {
             CASTELLO_CO_CHECK(unbind(access, volume.claim, claim));
         }
-        access.say(Text::tr("waiting for %1 to be bound to the restored volume").arg(volume.claim));
+        access.say(Text::tr("waiting for %1 to be bound to its new volume").arg(volume.claim));
         CASTELLO_CO_CHECK(access.pause(attempt));
     }
     co_return failure(ErrorCode::Timeout,
-        Text::tr("%1 is not bound to the restored volume, because a pod that uses it does not "
-                 "terminate. Make sure that the pod terminates, and restore again")
+        Text::tr("%1 is not bound to its new volume, because a pod that uses it does not "
+                 "terminate. Make sure that the pod terminates, and try again")
             .arg(volume.claim));
 }
 
@@ -177,6 +177,32 @@ Async<void> reserveInstead(VolumeAccess access, KeptVolume volume)
     }
     CASTELLO_CO_CHECK(reserve(access, volume, marks));
     co_return co_await dropOtherReservations(access, volume);
+}
+
+Async<void> rebindVolume(VolumeAccess access, KeptVolume volume, QString oldClaim)
+{
+    const KubernetesRef which = persistentVolumeRef(volume.persistentVolume);
+    const KubernetesRef target = claimRef(volume.claim);
+    CASTELLO_CO_TRY(claim, access.read(target));
+    CASTELLO_CO_TRY(old,
+        access.read(persistentVolumeRef(
+            claim.value(u"spec")[u"volumeName"].toString(volume.persistentVolume))));
+    // First, so that deleting the old PVC cannot delete the data.
+    const QJsonObject retained {{u"spec"_s, QJsonObject {{kPolicy, u"Retain"_s}}}};
+    CASTELLO_CO_CHECK(access.patch(which, retained));
+    if (!oldClaim.isEmpty()) {
+        CASTELLO_CO_CHECK(access.remove(claimRef(oldClaim)));
+    }
+    const QJsonObject reference {{u"namespace"_s, target.space},
+        {u"name"_s, target.name},
+        {u"uid"_s, QJsonValue()},
+        {u"resourceVersion"_s, QJsonValue()}};
+    const QJsonObject reserved {{u"spec"_s, QJsonObject {{u"claimRef"_s, reference}}}};
+    CASTELLO_CO_CHECK(access.patch(which, reserved));
+    CASTELLO_CO_CHECK(moveClaim(access, volume, unbound(claim)));
+    const QJsonObject policy {
+        {u"spec"_s, QJsonObject {{kPolicy, old.value(u"spec")[kPolicy].toString(u"Retain"_s)}}}};
+    co_return co_await access.patch(which, policy);
 }
 
 Async<void> handOverVolume(VolumeAccess access, KeptVolume volume)

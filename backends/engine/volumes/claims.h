@@ -26,4 +26,9 @@ namespace castello {
 /// and made anew, and its pods with it; the volume that it had stays, without a claim.
 [[nodiscard]] Async<void> handOverVolume(VolumeAccess access, KeptVolume volume);
 
+/// Binds `volume.claim` to the existing PersistentVolume of `volume`, and restarts its pods. The
+/// PVC that had this PersistentVolume, `oldClaim`, is deleted; it may be empty. The volume that
+/// `volume.claim` had is kept. Errors: NotFound, InvalidInput, Timeout.
+[[nodiscard]] Async<void> rebindVolume(VolumeAccess access, KeptVolume volume, QString oldClaim);
+
 } // namespace castello

@@ -174,10 +174,7 @@ Async<void> discardFailed(VolumeAccess access, QString volume)
         if (!hasFailed(object)) {
             break;
         }
-        // Longhorn deletes the claim that it takes for the volume's, which is another's by now.
-        const QJsonValue owner = object.value(u"status")[u"kubernetesStatus"];
-        if (owner[u"pvcName"].toString().isEmpty()
-            || !owner[u"lastPVCRefAt"].toString().isEmpty()) {
+        if (!deletesClaimWithIt(object)) {
             CASTELLO_CO_CHECK(access.remove(which));
         }
         CASTELLO_CO_CHECK(access.pause(attempt));

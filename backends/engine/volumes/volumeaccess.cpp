@@ -110,6 +110,12 @@ Async<void> VolumeAccess::pause(int attempt) const
     return cluster->clock->sleepFor(steps::kPoll.after(attempt), stop);
 }
 
+bool deletesClaimWithIt(const QJsonObject &volume)
+{
+    const QJsonValue owner = volume[u"status"][u"kubernetesStatus"];
+    return !owner[u"pvcName"].toString().isEmpty() && owner[u"lastPVCRefAt"].toString().isEmpty();
+}
+
 bool hasClaim(const QJsonObject &pod, const QStringList &claims)
 {
     const QJsonArray volumes = pod[u"spec"][u"volumes"].toArray();

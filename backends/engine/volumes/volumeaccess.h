@@ -46,6 +46,10 @@ struct VolumeAccess
     [[nodiscard]] Async<void> pause(int attempt) const;
 };
 
+/// Whether Longhorn would delete a PVC together with this Volume. It goes by the PVC's name, which
+/// may belong to another volume by now. Source: longhorn-manager 1.12.1, volume_controller.go.
+[[nodiscard]] bool deletesClaimWithIt(const QJsonObject &volume);
+
 /// Whether the pod is on a machine, and has one of these claims.
 [[nodiscard]] bool hasClaim(const QJsonObject &pod, const QStringList &claims);
 /// The pods on a machine that have one of these claims and have not ended.

@@ -216,6 +216,13 @@ Result<void> requireAcceptedLosses(const Plan &plan)
     if (lost.isEmpty() || plan.allowsDataLoss) {
         return {};
     }
+    if (lost == plan.volumesWith(VolumeChange::Fate::Replaced)) {
+        return failure(ErrorCode::Conflict,
+            Text::tr(
+                "this deploy would leave %1 behind and start an empty volume, so nothing was done. "
+                "Keep the old name, or add --allow-data-loss and attach the old volume afterwards")
+                .arg(lost.join(", "_L1)));
+    }
     return failure(ErrorCode::Conflict,
         Text::tr(
             "this deploy would destroy the last Longhorn replica of %1, so nothing was done. Keep "
@@ -237,6 +244,9 @@ Async<RunOutcome> carryOut(ClusterPointer cluster,
         co_return std::unexpected(may.error());
     }
     cluster->acceptedLosses = plan.lostVolumes();
+    for (const QString &kept : plan.volumesWith(VolumeChange::Fate::Replaced)) {
+        cluster->acceptedLosses.removeOne(kept); // the plan said that it keeps its data
+    }
     cluster->isBeingDestroyed = plan.purpose == Plan::Purpose::Destroy;
     const SitePointer site = cluster->site;
     for (Step &step : plan.steps) {

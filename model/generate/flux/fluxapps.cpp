@@ -212,6 +212,38 @@ QList<YamlValue> appObjects(const Castle &castle, const QString &name)
     return objects;
 }
 
+QStringList appClaims(const Castle &castle)
+{
+    QStringList claims;
+    for (const auto &[name, app] : castle.apps.asKeyValueRange()) {
+        for (const QString &volume : app.volumes.keys()) {
+            claims.append(name + u'/' + volume);
+        }
+    }
+    return claims;
+}
+
+QMap<QString, qint64> appClaimsIn(const QMap<QString, QByteArray> &files)
+{
+    QMap<QString, qint64> claims;
+    for (const auto &[path, text] : files.asKeyValueRange()) {
+        if (!path.startsWith(u"apps/") || !text.contains("kind: PersistentVolumeClaim\n")) {
+            continue;
+        }
+        for (const YamlValue &object : readYamlDocuments(text).value_or(QList<YamlValue>())) {
+            const YamlValue *size = object.find(u"spec", u"resources", u"requests", u"storage");
+            const YamlValue *space = object.find(u"metadata", u"namespace");
+            const YamlValue *name = object.find(u"metadata", u"name");
+            if (size != nullptr && space != nullptr && name != nullptr) {
+                claims.insert(space->text() + u'/' + name->text(),
+                    Mebibytes::parse(QString(size->text() + u'B')).value_or(Mebibytes()).count
+                        << 20);
+            }
+        }
+    }
+    return claims;
+}
+
 QString appSecretName(const QString &app)
 {
     return app + u"-env"_s;

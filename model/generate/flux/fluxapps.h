@@ -19,4 +19,10 @@ namespace castello {
 [[nodiscard]] QList<YamlValue> withSecretDigest(
     QList<YamlValue> objects, const QByteArray &encryptedSecret);
 
+/// The PVCs of the castle's applications, as `NAMESPACE/NAME`.
+[[nodiscard]] QStringList appClaims(const Castle &castle);
+
+/// The same in generated files, which are given by path, with each PVC's size in bytes.
+[[nodiscard]] QMap<QString, qint64> appClaimsIn(const QMap<QString, QByteArray> &files);
+
 } // namespace castello
