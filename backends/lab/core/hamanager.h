@@ -25,6 +25,8 @@ struct HaResource
     int failedStarts = 0; ///< one after the other
     bool isBusy = false; ///< its host starts or stops it right now
     std::optional<bool> hasSucceeded = {}; ///< what the host did last, until the manager looks
+    QString preferredHost = {}; ///< of a node affinity rule with failback; may be empty
+    QList<int> keptApartFrom = {}; ///< the VMIDs in its negative resource affinity rule
 };
 
 /// Proxmox's HA manager. Nobody switches a VM of its own but itself: calls only tell it what is
@@ -50,6 +52,14 @@ public:
     /// As `ha-manager crm-command stop`: from when the manager looks, `stopped` is what is wanted.
     /// Forgotten when it has the VM for stopped already. 0 = the plug is pulled.
     void stop(int vmid, std::chrono::seconds patience);
+    /// As `ha-manager rules add node-affinity`. Precondition: it is a resource.
+    void prefer(int vmid, const QString &host) { m_resources[vmid].preferredHost = host; }
+    /// As `ha-manager rules add resource-affinity --affinity negative`.
+    void keepApart(int vmid, int other)
+    {
+        m_resources[vmid].keptApartFrom.append(other);
+        m_resources[other].keptApartFrom.append(vmid);
+    }
     /// Its host is lost: `fence` until that is surely off, then `recovery` while no other takes it.
     void strand(int vmid, const QString &state) { m_resources[vmid].state = state; }
 

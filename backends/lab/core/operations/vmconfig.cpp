@@ -253,7 +253,12 @@ void forgetVolume(World &world, Vm &vm, const QString &volumeId)
 
 void applyPending(World &world, Vm &vm)
 {
-    const auto mayChange = [&vm](const QString &key) { return !vm.isRunning || isLiveKey(key); };
+    // Source: qemu-server 9.2 vmconfig_hotplug_pending; seen on Proxmox VE 9.2.11.
+    const QString hotplug = vm.config.value(u"hotplug"_s, u"1"_s);
+    const bool plugsDisks = hotplug == u"1" || hotplug.contains(u"disk");
+    const auto mayChange = [&](const QString &key) {
+        return !vm.isRunning || (isLiveKey(key) && (plugsDisks || !isDriveKey(key)));
+    };
     for (const QString &key : QStringList(vm.pendingDeletes)) {
         if (mayChange(key) || !vm.config.contains(key)) {
             removeKey(world, vm, key);

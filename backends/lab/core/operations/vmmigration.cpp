@@ -41,6 +41,16 @@ QString objectionTo(const Vm &vm,
     if (storage.isBase(id.volume)) {
         return refusal(u"referenced by linked clone(s)"_s);
     }
+    // The lab has neither ZFS nor Btrfs, which could send snapshots too.
+    if (!vm.snapshots.isEmpty() && !id.volume.contains(u"cloudinit")) {
+        if (vm.isRunning) {
+            return refusal(
+                u"online storage migration not possible if non-replicated snapshot exists"_s);
+        }
+        if (storage.volumes.value(id.volume).format != u"qcow2") {
+            return refusal(u"non-migratable snapshot exists"_s);
+        }
+    }
     const QString base = storage.volumes.value(id.volume).base;
     if (!base.isEmpty()) {
         return u"can't migrate '%1' as it's a clone of '%2'"_s.arg(volume, base);
@@ -137,6 +147,17 @@ QString aborted(Task *task, const QStringList &reasons)
     return u"migration aborted"_s;
 }
 
+void startHaMigration(World *world, int vmid, const QString &target)
+{
+    const auto vm = world->vms.find(vmid);
+    if (vm != world->vms.end() && vm->second.host != target) {
+        const QString host = vm->second.host;
+        Task &moving
+            = world->tasks.create(host, u"qmigrate"_s, QString::number(vmid), {u"root@pam"_s, {}});
+        world->tasks.run(moving, migrateVm(world, &moving, host, vmid, {target, true, true}));
+    }
+}
+
 } // namespace
 
 QString migrationObstacle(World &world, const Vm &vm, const MigrationRequest &request)
@@ -211,22 +232,29 @@ Work migrateVm(World *world, Task *task, QString host, int vmid, MigrationReques
             isClean = false;
         }
     }
+    if (const QString home = world->ha.resources().value(vmid).preferredHost; !home.isEmpty()) {
+        world->scheduler.after(timing::kHaTurn, [=] { startHaMigration(world, vmid, home); });
+    }
     co_return isClean ? QString() : u"migration problems"_s;
+}
+
+QList<int> blockingHaResources(const World &world, int vmid, const QString &target)
+{
+    QList<int> others = world.ha.resources().value(vmid).keptApartFrom;
+    others.removeIf(
+        [&](int it) { return !world.vms.contains(it) || world.vms.at(it).host != target; });
+    return others;
 }
 
 Work requestHaMigration(World *world, Task *task, int vmid, QString target)
 {
     task->log << u"Requesting HA migration for VM %1 to node %2"_s.arg(vmid).arg(target);
     co_await Sleep(world->scheduler, timing::kHaCommand);
-    world->scheduler.after(2 * timing::kHaTurn, [world, vmid, target] {
-        const auto vm = world->vms.find(vmid);
-        if (vm != world->vms.end() && vm->second.host != target) {
-            const QString host = vm->second.host;
-            Task &moving = world->tasks.create(
-                host, u"qmigrate"_s, QString::number(vmid), {u"root@pam"_s, {}});
-            world->tasks.run(moving, migrateVm(world, &moving, host, vmid, {target, true, true}));
-        }
-    });
+    if (!blockingHaResources(*world, vmid, target).isEmpty()) {
+        co_return u"command 'ha-manager migrate vm:%1 %2' failed: exit code 2"_s.arg(vmid).arg(
+            target);
+    }
+    world->scheduler.after(2 * timing::kHaTurn, [=] { startHaMigration(world, vmid, target); });
     co_return {};
 }
 

@@ -39,4 +39,7 @@ struct MigrationRequest
 /// $fence_recovery_cleanup.
 void stealVm(World &world, int vmid, const QString &target);
 
+/// The VMs on `target` that an HA rule keeps apart from this one.
+[[nodiscard]] QList<int> blockingHaResources(const World &world, int vmid, const QString &target);
+
 } // namespace castello::lab

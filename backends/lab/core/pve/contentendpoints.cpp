@@ -55,6 +55,12 @@ void getVolumes(ApiCall &call)
     }
     QJsonArray volumes;
     for (const auto &[name, volume] : storage->volumes.asKeyValueRange()) {
+        // The privileges of a pool end with the VM, and then its disks are not listed. Source:
+        // pve-storage 9.1 check_volume_access; seen on Proxmox VE 9.2.11.
+        if (volume.vmid != 0 && !call.may(u"/vms/%1"_s.arg(volume.vmid), u"VM.Config.Disk"_s)
+            && !call.may(u"/storage/"_s + storage->name, u"Datastore.Allocate"_s)) {
+            continue;
+        }
         // Source of the exception for imports: seen on Proxmox VE 9.2.11.
         if ((!call.has(u"content"_s) || volume.content == call.value(u"content"_s))
             && (!call.has(u"vmid"_s) || volume.vmid == call.vmid()

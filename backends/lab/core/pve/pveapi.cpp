@@ -330,8 +330,18 @@ void PveApi::dispatch(
         respond(verificationResponse(errors));
         return;
     }
-    if (request.method != "GET" && endpoint.admission != Admission::World && !m_world.hasQuorum()) {
-        respond(errorResponse(500, noQuorumText()));
+    // Without quorum a VM can be switched off, and its config file is read-only. Source: recorded
+    // on Proxmox VE 9.2.11.
+    const bool switchesOff
+        = (endpoint.path.endsWith(u"/status/shutdown") || endpoint.path.endsWith(u"/status/stop"))
+        && !m_world.ha.manages(parameters.value(u"vmid"_s).toInt());
+    if (request.method != "GET" && endpoint.admission != Admission::World && !switchesOff
+        && !m_world.hasQuorum()) {
+        respond(errorResponse(500,
+            endpoint.path.endsWith(u"/config")
+                ? u"unable to open file '/etc/pve/nodes/%1/qemu-server/%2.conf.tmp.2677' - Permission denied"_s
+                      .arg(parameters.value(u"node"_s), parameters.value(u"vmid"_s))
+                : noQuorumText()));
         return;
     }
     ApiCall call {&m_world, who, parameters, respond, file};

@@ -5,6 +5,8 @@
 #include "backends/lab/core/operations/vmmigration.h"
 #include "backends/lab/core/pve/vmchecks.h"
 
+#include <QJsonArray>
+
 namespace castello::lab {
 
 using namespace Qt::StringLiterals;
@@ -46,20 +48,63 @@ void migrate(ApiCall &call)
     runTask(call, task, migrateVm(call.world, &task, call.host(), vm->vmid, request));
 }
 
+// Source: qemu-server 9.2 PVE::API2::Qemu migrate_vm_precondition; recorded on Proxmox VE 9.2.11.
+void migrationPreconditions(ApiCall &call)
+{
+    const Vm *vm = vmOf(call);
+    if (vm == nullptr) {
+        return;
+    }
+    QJsonArray disks;
+    for (const QString &volume : vm->volumes()) {
+        const Storage *storage = call.world->findStorage(vm->host, VolumeId::parse(volume).storage);
+        QJsonObject disk {
+            {u"volid"_s, volume}, {u"is_cloudinit"_s, int(volume.contains(u"cloudinit"))}};
+        if (!vm->snapshots.isEmpty()) {
+            disk[u"referenced_in_snapshot"] = QJsonObject {{vm->snapshots.firstKey(), 1}};
+        }
+        if (storage != nullptr && !storage->isShared()) {
+            disks.append(disk);
+        }
+    }
+    QJsonObject refused;
+    for (const QString &host : call.world->hosts.keys()) {
+        QJsonArray blocking;
+        for (const int other : blockingHaResources(*call.world, vm->vmid, host)) {
+            blocking.append(QJsonObject {
+                {u"sid"_s, u"vm:%1"_s.arg(other)}, {u"cause"_s, u"resource-affinity"_s}});
+        }
+        if (host != vm->host) {
+            refused[host] = blocking.isEmpty()
+                ? QJsonObject()
+                : QJsonObject {{u"blocking-ha-resources"_s, blocking}};
+        }
+    }
+    call.respond(dataResponse(QJsonObject {{u"running"_s, int(vm->isRunning)},
+        {u"local_disks"_s, disks},
+        {u"not_allowed_nodes"_s, refused}}));
+}
+
 } // namespace
 
 QList<ApiEndpoint> vmMigrationEndpoints()
 {
-    return {{"POST",
-        u"/nodes/{node}/qemu/{vmid}/migrate"_s,
-        true,
-        RightRule {u"/vms/{vmid}"_s, {u"VM.Migrate"_s}},
-        ruleMap({{.name = u"target"_s, .isOptional = false},
-            {.name = u"online"_s, .type = ParameterType::Boolean},
-            {.name = u"force"_s, .type = ParameterType::Boolean},
-            {.name = u"with-local-disks"_s, .type = ParameterType::Boolean},
-            {.name = u"bwlimit"_s, .type = ParameterType::Integer, .minimum = 0}}),
-        migrate}};
+    return {{"GET",
+                u"/nodes/{node}/qemu/{vmid}/migrate"_s,
+                true,
+                RightRule {u"/vms/{vmid}"_s, {u"VM.Migrate"_s}},
+                ruleMap({{.name = u"target"_s}}),
+                migrationPreconditions},
+        {"POST",
+            u"/nodes/{node}/qemu/{vmid}/migrate"_s,
+            true,
+            RightRule {u"/vms/{vmid}"_s, {u"VM.Migrate"_s}},
+            ruleMap({{.name = u"target"_s, .isOptional = false},
+                {.name = u"online"_s, .type = ParameterType::Boolean},
+                {.name = u"force"_s, .type = ParameterType::Boolean},
+                {.name = u"with-local-disks"_s, .type = ParameterType::Boolean},
+                {.name = u"bwlimit"_s, .type = ParameterType::Integer, .minimum = 0}}),
+            migrate}};
 }
 
 } // namespace castello::lab
