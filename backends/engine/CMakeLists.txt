@@ -109,6 +109,7 @@ target_sources(castello_engine PRIVATE
     volumes/volumebackup.cpp
     volumes/volumeobserver.cpp
     volumes/volumesteps.cpp
+    workflow/aftermath.cpp
     workflow/deployedsnapshot.cpp
     workflow/cloudcosts.cpp
     workflow/deployworkflow.cpp

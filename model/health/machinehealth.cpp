@@ -34,6 +34,18 @@ HealthItem providerItem(const ObservedCastle &seen, const QString &key)
     HealthItem item {HealthKind::Provider, key, {}, {providerPath(key)}};
     const auto trouble = seen.providerTroubles.constFind(key);
     if (trouble == seen.providerTroubles.cend()) {
+        QList<HostRef> hosts = seen.hosts.keys();
+        hosts.removeIf([&key](const HostRef &host) { return host.provider != key; });
+        const auto offline = std::ranges::count_if(
+            hosts, [&seen](const HostRef &host) { return !seen.hosts[host].isOnline; });
+        if (offline > 0 && offline * 2 >= hosts.size()) {
+            item.set(State::Degraded,
+                u"HostsOffline"_s,
+                Text::tr("%1 of %2 hosts are offline").arg(offline).arg(hosts.size()),
+                {Text::tr("The hosts may have lost their quorum."),
+                    Text::tr("Bring enough of the hosts back online.")});
+            item.consequence = Text::tr("Without quorum, no VM can be started or changed.");
+        }
         return item;
     }
     if (isSilence(*trouble)) {

@@ -314,6 +314,9 @@ Async<void> runRestart(PlannedWorld restart, Say say, std::stop_token stop)
     };
     CASTELLO_CO_TRY(
         outcome, carryOut(restart.cluster, *std::move(journal), restart.plan, sink, stop));
+    for (const auto &warning : std::as_const(outcome.warnings)) {
+        say(Text::tr("warning: %1").arg(warning.second));
+    }
     for (const auto &[id, error] : outcome.rootFailures) {
         co_return std::unexpected(Error(error).within(title(*restart.plan.findStep(id))));
     }

@@ -8,6 +8,7 @@
 #include "backends/engine/observation/observer.h"
 #include "backends/engine/preflight/preflight.h"
 #include "backends/engine/preflight/vmchecks.h"
+#include "backends/engine/workflow/aftermath.h"
 #include "backends/engine/workflow/executor.h"
 #include "backends/engine/workflow/features.h"
 #include "backends/engine/workflow/stepdurations.h"
@@ -258,8 +259,19 @@ Async<RunOutcome> carryOut(ClusterPointer cluster,
     options.maxParallel = site->parallelSteps;
     options.keepsGoing = plan.purpose == Plan::Purpose::Destroy; // what can go goes
     options.hold = std::move(hold);
-    auto outcome
-        = co_await runPlan(plan, &executor, journal.get(), site->clock.get(), options, sink, stop);
+    QSet<StepId> begun;
+    const RunEventSink noting = [&](const RunEvent &event) {
+        if (event.state == StepState::Running) {
+            begun.insert(event.step);
+        }
+        sink(event);
+    };
+    auto outcome = co_await runPlan(
+        plan, &executor, journal.get(), site->clock.get(), options, noting, stop);
+    if (plan.purpose == Plan::Purpose::Deploy && outcome && !outcome->isComplete()) {
+        CASTELLO_CO_TRY(warnings, restoreMachines(cluster, &executor, plan, begun, *outcome, stop));
+        outcome->warnings += warnings;
+    }
     co_await endLease(cluster, stop);
     if (plan.purpose == Plan::Purpose::Destroy && outcome && outcome->isComplete()) {
         forgetRecoveryState(*site); // the next life has an etcd of its own

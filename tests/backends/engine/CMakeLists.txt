@@ -53,6 +53,7 @@ castello_add_test(flux/tst_gitconflicts LINK castello_test_castlestage)
 castello_add_test(hardware/tst_devices LINK castello_test_castlestage)
 castello_add_test(hardware/tst_extensions LINK castello_test_castlestage SHARDS 2 SWEEP survivesAKill)
 castello_add_test(hardware/tst_homelabs LINK castello_test_castlestage)
+castello_add_test(hardware/tst_proxmoxcluster LINK castello_test_castlestage)
 castello_add_test(hardware/tst_migration LINK castello_test_castlestage SHARDS 4 SWEEP survivesAFaultAtEveryCall
     PROPERTIES TIMEOUT 3600)
 castello_add_test(tst_everykey LINK castello_test_castlestage)

@@ -80,6 +80,14 @@ bool namesLockTimeout(const QString &text)
     return signature.match(text).hasMatch();
 }
 
+// Without quorum, pmxcfs makes /etc/pve read-only. Source: recorded on Proxmox VE 9.2.11.
+bool namesLostQuorum(const QString &text)
+{
+    static const QRegularExpression signature(
+        QStringLiteral("no quorum|unable to open file '/etc/pve/[^']*' - Permission denied"));
+    return signature.match(text).hasMatch();
+}
+
 // By what stood in the sources and in the recordings; the texts have been the same for years.
 Error explainSentence(const QString &sentence)
 {
@@ -133,7 +141,10 @@ Error explainSentence(const QString &sentence)
         return error(ErrorCode::NotFound,
             Text::tr("The requested resource does not exist on the Proxmox server."));
     }
-    if (has(QLatin1StringView("no quorum"))) {
+    if (has(QLatin1StringView("got no worker upid"))) {
+        return error(ErrorCode::Conflict, Text::tr("Proxmox could not start a task; try again."));
+    }
+    if (namesLostQuorum(sentence)) {
         return error(ErrorCode::Unreachable,
             Text::tr("The Proxmox cluster has no quorum and accepts no changes; bring enough of "
                      "its hosts back online."));
@@ -208,6 +219,11 @@ bool saysCannotLink(const Error &error)
     return error.detail.contains(kCannotLink);
 }
 
+bool saysNoQuorum(const Error &error)
+{
+    return namesLostQuorum(error.detail);
+}
+
 // Source: pve-common PVE::Tools::download_file_from_url.
 bool saysCannotFetch(const Error &error)
 {
@@ -224,7 +240,7 @@ bool wasOvertaken(const Error &error)
 {
     static const QRegularExpression signature(
         QStringLiteral("VM \\d+ already running|Configuration file '[^']*' does not exist"
-                       "|file change by other user"));
+                       "|file change by other user|got no worker upid"));
     return signature.match(error.detail).hasMatch();
 }
 

@@ -30,6 +30,9 @@ namespace castello {
 /// Whether a clone call was refused because nothing can be linked to the template.
 [[nodiscard]] bool saysCannotLink(const Error &error);
 
+/// Whether a change was refused because the Proxmox VE cluster has no quorum.
+[[nodiscard]] bool saysNoQuorum(const Error &error);
+
 /// Whether a host could not fetch a file from where it was told to.
 [[nodiscard]] bool saysCannotFetch(const Error &error);
 
@@ -38,7 +41,7 @@ namespace castello {
 [[nodiscard]] bool isLockTimeout(const Error &error);
 
 /// Whether Proxmox did nothing because the VM had just been changed: it runs already, is gone, or
-/// has another config than the one that was read.
+/// has another config than the one that was read. Also when it could not start the task's process.
 [[nodiscard]] bool wasOvertaken(const Error &error);
 
 } // namespace castello

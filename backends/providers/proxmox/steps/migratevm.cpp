@@ -83,11 +83,7 @@ Async<QString> migrateVm(
     if (vm.host != target) {
         const auto migrated = co_await requestMigration(cluster, step, vm, context, stop);
         if (!migrated) {
-            if (!vm.isRunning) {
-                context->warn(Text::tr("%1 is still off because its migration failed. A deploy "
-                                       "that does not migrate it starts it on its current host")
-                        .arg(step.subject));
-            }
+
             co_return std::unexpected(migrated.error());
         }
     }

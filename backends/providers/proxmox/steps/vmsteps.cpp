@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "backends/providers/proxmox/steps/vmsteps.h"
 
+#include "backends/providers/proxmox/api/proxmoxerror.h"
 #include "backends/providers/proxmox/orphanedvolumes.h"
 #include "backends/providers/proxmox/steps/facts.h"
 #include "backends/providers/proxmox/steps/proxmoxtasks.h"
@@ -48,6 +49,27 @@ Async<bool> staysOff(ProxmoxPointer cluster, StepOrder step, ObservedVm vm, std:
     }
     CASTELLO_CO_TRY(power, cluster->client->power(*step.host, vmidOf(step), stop));
     co_return power.staysOff();
+}
+
+/// Without quorum, Proxmox VE stops a VM but can neither change, start nor destroy it. The token
+/// may not read the quorum, so this writes the VM's description again, unchanged.
+Async<void> requireQuorum(ProxmoxPointer cluster, ObservedVm vm, std::stop_token stop)
+{
+    auto written = co_await cluster->client->setDescription(
+        vm.host, vmidOf(vm), vm.description, vm.digest, stop);
+    if (written || !saysNoQuorum(written.error())) {
+        co_return {}; // any other cause is reported by the call that follows
+    }
+    co_return failure(ErrorCode::Conflict,
+        Text::tr("VM %1 was not stopped, because the Proxmox cluster has no quorum and could not "
+                 "change or start it afterwards; bring enough of its hosts back online")
+            .arg(vm.id),
+        written.error().detail);
+}
+
+bool hasOfflineHost(const ProxmoxCluster &cluster)
+{
+    return !std::ranges::all_of(cluster.inventory.hosts, &ProxmoxHost::isOnline);
 }
 
 /// Precondition: the VM was read right before and is ours.
@@ -166,6 +188,7 @@ Async<QString> shutDownVm(
     CASTELLO_CO_TRY(isOff, staysOff(cluster, step, vm, stop));
     if (!isOff) {
         CASTELLO_CO_CHECK(step.beforeShutdown());
+        CASTELLO_CO_CHECK(requireQuorum(cluster, vm, stop));
         context->report(Text::tr("waiting for the machine to shut down"));
         CASTELLO_CO_CHECK(switchVm(cluster, step, Switch::ShutDown, context, stop));
     }
@@ -181,6 +204,9 @@ Async<QString> stopVm(
         co_return Text::tr("the VM is off");
     }
     CASTELLO_CO_TRY(isOff, staysOff(cluster, step, *vm, stop));
+    if (!isOff && hasOfflineHost(*cluster)) {
+        CASTELLO_CO_CHECK(requireQuorum(cluster, *vm, stop));
+    }
     if (!isOff) {
         CASTELLO_CO_CHECK(switchVm(cluster, step, Switch::Stop, context, stop));
     }

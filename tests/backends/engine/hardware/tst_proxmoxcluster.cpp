@@ -1,0 +1,122 @@
+// SPDX-FileCopyrightText: 2026 The Castello developers
+// SPDX-License-Identifier: Apache-2.0
+//
+// Faults that were seen on a real Proxmox VE 9.2.11 cluster of three hosts.
+
+#include "backends/lab/core/operations/outage.h"
+#include "tests/backends/engine/hardware/smallcluster.h"
+
+#include <QTest>
+
+namespace tst_proxmoxcluster {
+
+using namespace castello;
+using namespace castello::test;
+using namespace Qt::StringLiterals;
+using namespace std::chrono_literals;
+
+namespace {
+
+struct TwoHosts : LivingStage
+{
+    TwoHosts()
+        : LivingStage(smallCluster())
+    { }
+
+    lab::World &world() { return universe.world; }
+    void loseQuorum() { world().quorumReturns = universe.scheduler.now() + 24h; }
+    void growWorkers() { castle.groups[1].memory.count += 1024; }
+
+    void migrateFirstWorker()
+    {
+        castle.groups[1].overrides[1].host = HostRef {u"home"_s, u"pve2"_s};
+        migrations << machineId(castleIdOrRehearsalId(castle), castle.groups[1].id, 1);
+    }
+
+    /// Everything that a failed or complete run tells the user.
+    QString told(Plan::Purpose purpose = Plan::Purpose::Deploy)
+    {
+        const auto outcome = run(purpose).value();
+        if (!outcome) {
+            return outcome.error().toString();
+        }
+        QStringList lines {everythingSaid(*outcome), outcome->objection};
+        for (const auto &warning : outcome->run.warnings) {
+            lines << warning.second;
+        }
+        for (const auto &failed : outcome->run.rootFailures) {
+            lines << failed.second.toString();
+        }
+        return lines.join(u'\n');
+    }
+
+    bool isCordoned(const QString &name)
+    {
+        universe.scheduler.advance(3min);
+        lookOnce();
+        return lookout->seen.kubernetesNode(name).value(u"spec")[u"unschedulable"].toBool();
+    }
+
+    /// The first request that contains `text` triggers `event`.
+    void before(const QString &text, const std::function<void()> &event)
+    {
+        arrived = [text, event, isDue = true](const QString &call) mutable {
+            if (call.contains(text) && std::exchange(isDue, false)) {
+                event();
+            }
+        };
+    }
+};
+
+} // namespace
+
+class TestProxmoxCluster : public QObject
+{
+    Q_OBJECT
+private Q_SLOTS:
+    void stopsNothingWithoutQuorum()
+    {
+        TwoHosts stage;
+        const auto started = labVm(stage, 420).powerChanged;
+        stage.growWorkers();
+        stage.loseQuorum();
+        CASTELLO_SAYS(stage.told(), u"has no quorum");
+        QCOMPARE(labVm(stage, 420).powerChanged, started);
+        QVERIFY(!stage.isCordoned(u"worker-1"_s));
+    }
+
+    void namesAMachineThatIsLeftStopped()
+    {
+        TwoHosts stage;
+        stage.growWorkers();
+        stage.before(u"/status/shutdown"_s, [&stage] { stage.loseQuorum(); });
+        CASTELLO_SAYS(stage.told(), u"worker-1 may be left stopped and cordoned");
+    }
+
+    void healthWarnsOfTheQuorum()
+    {
+        TwoHosts stage;
+        lab::loseHost(stage.world(), u"pve2"_s, 0s);
+        stage.universe.scheduler.advance(2min);
+        const HealthReport report = stage.lookOnce().report;
+        QVERIFY(std::ranges::contains(report.items, u"HostsOffline"_s, &HealthItem::reason));
+    }
+
+    void startsAMachineAgainAfterAFailedChange()
+    {
+        TwoHosts stage;
+        stage.growWorkers();
+        stage.migrateFirstWorker();
+        stage.before(u"/status/shutdown"_s,
+            [&stage] { stage.world().hosts[u"pve2"_s].storages[u"local-lvm"_s].isFull = true; });
+        CASTELLO_SAYS(stage.told(), u"started again");
+        QVERIFY(labVm(stage, 420).isRunning);
+        QVERIFY(!stage.isCordoned(u"worker-1"_s));
+    }
+};
+
+QTEST_GUILESS_MAIN(TestProxmoxCluster)
+
+} // namespace tst_proxmoxcluster
+
+#include "tst_proxmoxcluster.moc"
