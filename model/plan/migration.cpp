@@ -56,6 +56,25 @@ void addFailureDomainNotes(PlanDraft &draft, const Machine &machine)
     }
 }
 
+/// The time grows with the local disks and the memory that are copied.
+void estimateMigration(PlanDraft &draft, const ObservedVm &vm, const Machine &machine)
+{
+    constexpr qint64 kMebibytesPerSecond = 80; // a gigabit network
+    const QStringList shared = draft.world.sharedStorages.value(vm.host.provider);
+    qint64 copied = vm.isRunning ? vm.memory.count : 0;
+    if (!std::ranges::all_of(
+            vm.storages, [&shared](const QString &it) { return shared.contains(it); })) {
+        for (const Mebibytes &disk : vm.disks) {
+            copied += disk.count;
+        }
+    }
+    for (Step &step : draft.plan.steps) {
+        if (step.kind == StepKind::MigrateVm && step.machine == machine.id) {
+            step.expected += std::chrono::seconds(copied / kMebibytesPerSecond);
+        }
+    }
+}
+
 } // namespace
 
 Result<QString> ProviderPlanner::judgeMigration(
@@ -126,6 +145,7 @@ void addMigrationNotes(PlanDraft &draft)
                     .arg(machine.name, machine.host.host));
         }
         addFailureDomainNotes(draft, machine);
+        estimateMigration(draft, vm, machine);
     }
 }
 

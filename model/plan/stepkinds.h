@@ -75,6 +75,7 @@ enum StepTrait : unsigned {
     /// Only protects the cluster during other steps, so it may run although the confirmed plan
     /// lacks it, as plans saved by earlier releases do.
     Safeguard = 2,
+    ScalesWithData = 4, ///< the planner estimates its time from sizes, so earlier runs say little
 };
 
 /// Everything that is said of a kind of step.

@@ -27,7 +27,8 @@ void learnFrom(const QList<RunRecord> &history, Plan &plan)
     for (const RunRecord &run : history) {
         for (const StepTrace &trace : run.steps) {
             const auto kind = stepKindNamed(trace.step.section(u'/', 0, 0));
-            if (kind && trace.state == StepState::Succeeded) {
+            if (kind && trace.state == StepState::Succeeded
+                && (rowOf(*kind).traits & ScalesWithData) == 0) {
                 taken[*kind].append(trace.duration);
             }
         }

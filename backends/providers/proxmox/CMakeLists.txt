@@ -22,6 +22,7 @@ target_sources(castello_proxmox PRIVATE
     preflight/hostrules.cpp
     preflight/imagerules.cpp
     preflight/judge.cpp
+    preflight/migrationrules.cpp
     preflight/preflight.cpp
     preflight/questions.cpp
     preflight/rights.cpp

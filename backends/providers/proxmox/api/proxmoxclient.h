@@ -87,6 +87,9 @@ public:
     /// /nodes/{node}/qemu/{vmid}/config
     [[nodiscard]] Async<ProxmoxTemplate> readTemplate(
         HostRef host, int vmid, std::stop_token stop) const;
+    /// Needs VM.Migrate. GET /nodes/{node}/qemu/{vmid}/migrate
+    [[nodiscard]] Async<MigrationPreconditions> migrationPreconditions(
+        HostRef host, int vmid, QString target, std::stop_token stop) const;
     /// Needs no rights and reserves nothing. GET /cluster/nextid
     [[nodiscard]] Async<bool> isVmidFree(int vmid, std::stop_token stop) const;
     /// Volumes that belong to a VMID. GET /nodes/{node}/storage/{storage}/content

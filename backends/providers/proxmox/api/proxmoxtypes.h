@@ -75,6 +75,7 @@ struct ProxmoxStorage
     qint64 availableBytes = 0;
     qint64 totalBytes = 0;
     bool isShared = false; ///< the same storage on every host
+    bool isEnabled = true; ///< false if it is disabled, or restricted to other hosts
     friend bool operator==(const ProxmoxStorage &, const ProxmoxStorage &) = default;
 };
 
@@ -159,6 +160,7 @@ struct VmSpec : Hardware
     QList<IpAddress> nameservers;
     bool enablesAgent = false; ///< of a clone; else it stays as the template has it
     QStringList fileStorages; ///< those that are directories, also on NFS or SMB
+    bool allowsQcow2Tpm = false;
     QMap<QString, QString> dataStorages; ///< of new data disks, by planned place; else diskStorage
 };
 
@@ -209,6 +211,14 @@ struct TaskOutcome
     QStringList warnings; ///< in Proxmox's words; empty = none
     QStringList log; ///< the last lines
     friend bool operator==(const TaskOutcome &, const TaskOutcome &) = default;
+};
+
+/// What Proxmox VE says beforehand about the migration of a VM to one host.
+struct MigrationPreconditions
+{
+    QStringList blockingResources; ///< `vm:401`: an HA rule keeps the VM apart from them
+    QStringList dependentResources; ///< an HA rule moves them along
+    QStringList snapshotVolumes; ///< the local disks that have snapshots
 };
 
 /// Which tags may be set without Sys.Modify on `/`. Source: pve-guest-common 6.0

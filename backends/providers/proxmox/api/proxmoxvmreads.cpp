@@ -6,6 +6,8 @@
 #include "backends/providers/proxmox/api/vmwire.h"
 #include "model/base/text.h"
 
+#include <QJsonArray>
+
 #include <algorithm>
 #include <vector>
 
@@ -193,7 +195,36 @@ Async<ProxmoxTemplate> readTemplateConfig(
     co_return toTemplate(config.toObject());
 }
 
+// Source: qemu-server 9.2 PVE::API2::Qemu migrate_vm_precondition.
+Async<MigrationPreconditions> readPreconditions(
+    ProxmoxWire wire, HostRef host, int vmid, QString target, std::stop_token stop)
+{
+    const QStringList path {u"nodes"_s, host.host, u"qemu"_s, QString::number(vmid), u"migrate"_s};
+    const FormParameters query {{u"target"_s, target}};
+    CASTELLO_CO_TRY(data, wire.read(path, query, std::move(stop)));
+    MigrationPreconditions found;
+    for (const QJsonValue resource :
+        data[u"not_allowed_nodes"][target][u"blocking-ha-resources"].toArray()) {
+        found.blockingResources.append(resource[u"sid"].toString());
+    }
+    for (const QJsonValue resource : data[u"dependent-ha-resources"].toArray()) {
+        found.dependentResources.append(resource.toString());
+    }
+    for (const QJsonValue disk : data[u"local_disks"].toArray()) {
+        if (disk[u"referenced_in_snapshot"].isObject() && !isTrue(disk[u"is_cloudinit"])) {
+            found.snapshotVolumes.append(disk[u"volid"].toString());
+        }
+    }
+    co_return found;
+}
+
 } // namespace
+
+Async<MigrationPreconditions> ProxmoxClient::migrationPreconditions(
+    HostRef host, int vmid, QString target, std::stop_token stop) const
+{
+    return readPreconditions(m_wire, std::move(host), vmid, std::move(target), std::move(stop));
+}
 
 Async<std::optional<ObservedVm>> ProxmoxClient::readVm(
     HostRef host, int vmid, std::stop_token stop) const

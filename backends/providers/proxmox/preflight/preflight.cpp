@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "backends/providers/proxmox/preflight/preflight.h"
 
+#include "backends/providers/proxmox/preflight/migrationrules.h"
 #include "backends/providers/proxmox/preflight/providerview.h"
 #include "backends/providers/proxmox/preflight/questions.h"
 #include "model/providers/proxmox/machinedevices.h"
@@ -179,6 +180,14 @@ Async<QList<Diagnostic>> checkChanges(
 Async<QList<Diagnostic>> checkMigrations(
     ProxmoxPointer cluster, QList<Machine> machines, std::stop_token stop)
 {
+    QList<Diagnostic> refusals;
+    for (const Machine &machine : std::as_const(machines)) {
+        const ObservedVm *vm = knownVmOf(*cluster, machine);
+        if (vm != nullptr && (vm->proxmox.hasSnapshots || vm->proxmox.isUnderHa)) {
+            CASTELLO_CO_TRY(found, checkMigrationOf(cluster, *vm, machine.host.host, stop));
+            refusals += found;
+        }
+    }
     for (Machine &machine : machines) {
         if (const ObservedVm *vm = knownVmOf(*cluster, machine)) {
             takeExistingDisks(machine, *vm, cluster->inventory);
@@ -189,7 +198,7 @@ Async<QList<Diagnostic>> checkMigrations(
         }
     }
     CASTELLO_CO_TRY(view, viewFor(cluster, machines, stop));
-    co_return judgeExistingVms(cluster->castle, cluster->key, machines, view, true);
+    co_return judgeExistingVms(cluster->castle, cluster->key, machines, view, true) + refusals;
 }
 
 } // namespace castello

@@ -17,23 +17,70 @@ namespace {
 constexpr auto kMigrationPoll = 5s;
 constexpr auto kLatestBegin = 2min; ///< the HA manager acts within a few rounds of ten seconds
 
-/// Whether the VM arrives on its host. The answer is no once it has stayed unlocked elsewhere for a
-/// while.
-Async<bool> arrives(
-    ProxmoxPointer cluster, StepOrder step, StepNotes *context, std::stop_token stop)
+constexpr auto kFailbackWait = 30s; ///< three of those rounds
+
+/// The HA manager's own migration of the VM, if it has failed since then.
+Async<QString> failedHaMigration(
+    ProxmoxPointer cluster, ObservedVm vm, QDateTime since, std::stop_token stop)
 {
+    const QList<HostRef> hosts {vm.host};
+    const auto tasks = co_await cluster->client->endedTasks(hosts, since, stop);
+    for (const EndedTask &task : tasks.value_or(QList<EndedTask>())) {
+        if (task.type == u"qmigrate" && task.subject == vm.id && !task.failure.isEmpty()) {
+            co_return task.id + u": "_s + task.failure;
+        }
+    }
+    co_return QString();
+}
+
+/// Waits until the VM is on its host, and the HA manager has left it there. `since` is when the
+/// migration was requested, and may be invalid.
+Async<void> awaitArrival(ProxmoxPointer cluster,
+    StepOrder step,
+    ObservedVm vm,
+    QDateTime since,
+    StepNotes *context,
+    std::stop_token stop)
+{
+    const HostRef target = step.wanted->host;
+    auto stayed = 0s;
     for (auto idle = 0s; idle < kLatestBegin; idle += kMigrationPoll) {
         const auto place
             = (co_await findVmPlace(cluster, vmidOf(step), stop)).value_or(std::nullopt);
-        if (place && place->isOnItsWay) {
+        if (place && !place->isOnItsWay && place->host == target) {
+            if (!vm.proxmox.isUnderHa || stayed >= kFailbackWait) {
+                co_return {};
+            }
+            stayed += kMigrationPoll;
             idle = 0s;
-        } else if (place && place->host == step.wanted->host) {
-            co_return true;
+        } else if (place && stayed > 0s) {
+            co_return failure(ErrorCode::Conflict,
+                Text::tr("the HA manager is moving VM %1 away from %2 again, because an HA rule "
+                         "prefers another host. Change that rule and migrate again, or set the "
+                         "machine's host back in the castle file")
+                    .arg(step.vm, target.host));
+        } else if (place && place->isOnItsWay) {
+            idle = 0s;
+        } else if (vm.proxmox.isUnderHa && since.isValid()) {
+            CASTELLO_CO_TRY(failed, failedHaMigration(cluster, vm, since, stop));
+            if (!failed.isEmpty()) {
+                co_return failure(ErrorCode::Conflict,
+                    Text::tr("the HA manager could not migrate VM %1 to %2; see that task's log in "
+                             "Proxmox")
+                        .arg(step.vm, target.host),
+                    failed);
+            }
         }
-        context->report(Text::tr("waiting for VM %1 to migrate to another host").arg(step.vm));
+        context->report(stayed > 0s
+                ? Text::tr("checking that the HA manager leaves VM %1 on %2")
+                      .arg(step.vm, target.host)
+                : Text::tr("waiting for VM %1 to migrate to another host").arg(step.vm));
         CASTELLO_CO_CHECK(cluster->clock->sleepFor(kMigrationPoll, stop));
     }
-    co_return false;
+    co_return failure(ErrorCode::Conflict,
+        Text::tr("VM %1 did not arrive on %2; see its tasks and HA rules in Proxmox, and "
+                 "migrate again")
+            .arg(step.vm, target.host));
 }
 
 Async<void> requestMigration(
@@ -58,14 +105,8 @@ Async<void> requestMigration(
             co_return std::unexpected(outcome.error());
         }
     }
-    CASTELLO_CO_TRY(hasArrived, arrives(cluster, step, context, stop));
-    if (!hasArrived) {
-        co_return failure(ErrorCode::Conflict,
-            Text::tr("VM %1 did not arrive on %2; see its tasks and HA rules in Proxmox, and "
-                     "migrate again")
-                .arg(step.vm, target));
-    }
-    co_return {};
+    co_return co_await awaitArrival(
+        cluster, step, vm, begun ? begun->startedAt : QDateTime(), context, stop);
 }
 
 } // namespace

@@ -113,10 +113,62 @@ private Q_SLOTS:
         QVERIFY(labVm(stage, 420).isRunning);
         QVERIFY(!stage.isCordoned(u"worker-1"_s));
     }
+
+    void refusesToMigrateSnapshotsOnLvmThin()
+    {
+        TwoHosts stage;
+        labVm(stage, 420).snapshots.insert(u"before"_s, {labVm(stage, 420).config, {}, {}, 0});
+        labVm(stage, 420).parentSnapshot = u"before"_s;
+        stage.migrateFirstWorker();
+        CASTELLO_SAYS(deployRefusal(stage), u"delete the snapshots of VM 420");
+    }
+
+    void refusesToMigrateAgainstAnHaRule()
+    {
+        TwoHosts stage;
+        lab::stealVm(stage.world(), 421, u"pve2"_s);
+        stage.world().ha.add(420);
+        stage.world().ha.add(421);
+        stage.world().ha.keepApart(420, 421);
+        stage.migrateFirstWorker();
+        CASTELLO_SAYS(deployRefusal(stage), u"keeps worker-1 apart from vm:421");
+    }
+
+    void noticesThatHaMovesTheVmBack()
+    {
+        TwoHosts stage;
+        stage.world().ha.add(420);
+        stage.world().ha.prefer(420, u"pve"_s);
+        stage.migrateFirstWorker();
+        CASTELLO_SAYS(stage.told(), u"an HA rule prefers another host");
+    }
+
+    void quotesTheFailedMigrationOfHa()
+    {
+        TwoHosts stage;
+        stage.world().ha.add(420);
+        stage.migrateFirstWorker();
+        stage.before(u"POST /api2/json/nodes/pve/qemu/420/migrate"_s,
+            [&stage] { stage.world().hosts[u"pve2"_s].storages[u"local-lvm"_s].isFull = true; });
+        CASTELLO_SAYS(stage.told(), u"migration aborted");
+    }
+
+    void estimatesAMigrationFromItsDisks()
+    {
+        TwoHosts stage;
+        stage.migrateFirstWorker();
+        const StageOutcome outcome = stage.run(Plan::Purpose::Deploy).value().value();
+        const StepId id = stepId(StepKind::MigrateVm, u"worker-1"_s);
+        const auto expected = outcome.plan.findStep(id)->expected;
+        QVERIFY(
+            outcome.times.value(id) < expected * 3 / 2 && outcome.times.value(id) > expected / 2);
+    }
 };
 
 QTEST_GUILESS_MAIN(TestProxmoxCluster)
 
 } // namespace tst_proxmoxcluster
 
+#include "backends/lab/core/operations/vmmigration.h"
+#include "model/plan/plandraft.h"
 #include "tst_proxmoxcluster.moc"
