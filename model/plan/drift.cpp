@@ -30,7 +30,11 @@ Disruption disruptionFor(const PlanDraft &draft,
         // etcd knows its members by their addresses.
         return machine.role == MachineRole::ControlPlane ? Disruption::Anew : Disruption::Restart;
     }
-    if (change.attribute.startsWith(kDataDisks) && change.before.isEmpty()) {
+    // Talos locks the TPM after the boot, and then cannot encrypt another volume with it. Source:
+    // Talos v1.13.9, controllers/hardware/pcr_status.go.
+    if (change.attribute.startsWith(kDataDisks) && change.before.isEmpty()
+        && draft.plannerOf(vm.host).canAddDiskLive(vm)
+        && draft.castle.cluster.diskEncryption != kKeyOfTpm) {
         return Disruption::InPlace;
     }
     return Disruption::Restart;

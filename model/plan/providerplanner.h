@@ -34,6 +34,8 @@ public:
         = 0;
     /// Adds what is left to do to a VM once Talos runs on it; asked of living machines too.
     virtual void addFinish(PlanDraft &, StepChain &, const Machine &) const { }
+    /// Whether a running VM takes another disk.
+    [[nodiscard]] virtual bool canAddDiskLive(const ObservedVm &) const { return true; }
     /// Adds the steps that depend on what Flux installs. The steps of Flux are in the draft.
     virtual void addAfterWorkloads(PlanDraft &, const QString & /*provider*/) const { }
     /// What a step at one of its hosts must hold besides its VM, whoever planned it.

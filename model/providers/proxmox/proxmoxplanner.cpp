@@ -334,6 +334,11 @@ public:
         return castello::driftOf(machine, vm);
     }
 
+    [[nodiscard]] bool canAddDiskLive(const ObservedVm &vm) const override
+    {
+        return vm.proxmox.hotplugsDisks;
+    }
+
     [[nodiscard]] bool canTellDisks(const Machine &machine, const ObservedVm &vm) const override
     {
         return castello::canTellDisks(machine, vm);

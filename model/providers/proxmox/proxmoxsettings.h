@@ -91,6 +91,9 @@ struct ProxmoxOptions
     QMap<QString, QString> devices {};
     bool hasPciExpress = false; ///< only seen
     bool isLinkedClone = false; ///< only seen
+    bool hotplugsDisks = true; ///< only seen
+    bool hasPendingHardware = false; ///< only seen: cores, memory or disks wait for the next start
+    QStringList volumes {}; ///< only seen: the IDs of all volumes that its config names
     friend bool operator==(const ProxmoxOptions &, const ProxmoxOptions &) = default;
 };
 

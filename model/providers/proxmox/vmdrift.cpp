@@ -85,6 +85,9 @@ QList<AttributeChange> driftOf(const Machine &machine, const ObservedVm &vm)
     if (!vm.macs.isEmpty()) {
         compareCards(changes, machine, vm);
     }
+    if (changes.isEmpty() && vm.proxmox.hasPendingHardware) {
+        changes.append({u"hardware"_s, u"pending"_s, u"applied"_s});
+    }
     return changes + deviceDrift(machine, vm);
 }
 

@@ -63,6 +63,18 @@ Async<std::optional<ObservedVm>> readOneVm(
     static const QStringList pauses {
         u"paused"_s, u"suspended"_s, u"io-error"_s, u"internal-error"_s};
     vm.isPaused = pauses.contains((*current)[u"qmpstatus"].toString());
+    // The config shows pending values as if they were set; the status does not.
+    const bool mayHavePending = !vm.proxmox.hotplugsDisks
+        || (*current)[u"cpus"].toInt(vm.cores) != vm.cores
+        || (*current)[u"maxmem"].toInteger(vm.memory.count << 20) != vm.memory.count << 20;
+    if (vm.isRunning && mayHavePending) {
+        const FormParameters query {{u"current"_s, u"1"_s}};
+        CASTELLO_CO_TRY(inUse, wire.read(configPath, query, stop));
+        ObservedVm running;
+        readVmConfig(inUse.toObject(), &running);
+        vm.proxmox.hasPendingHardware
+            = running.cores != vm.cores || running.memory != vm.memory || running.disks != vm.disks;
+    }
     co_return std::optional(std::move(vm));
 }
 

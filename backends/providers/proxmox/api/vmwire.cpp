@@ -450,6 +450,8 @@ void readVmConfig(const QJsonObject &config, ObservedVm *vm)
     vm->proxmox.isLinkedClone
         = !vm->isTemplate && text(config.value("scsi0"_L1)).section(u':', 1).contains(u"base-");
     vm->proxmox.hasSnapshots = config.contains("parent"_L1);
+    const QString hotplug = text(config.value("hotplug"_L1));
+    vm->proxmox.hotplugsDisks = hotplug.isEmpty() || hotplug == u"1" || hotplug.contains(u"disk");
     vm->tags = text(config.value("tags"_L1)).split(tagSeparator, Qt::SkipEmptyParts);
     vm->tags.sort();
     vm->describe(text(config.value("description"_L1)));
@@ -481,6 +483,9 @@ void readVmConfig(const QJsonObject &config, ObservedVm *vm)
     }
     for (const QString &key : config.keys()) {
         const PropertyString disk = PropertyString::parse(text(config.value(key)));
+        if (volume.match(key).hasMatch()) {
+            vm->proxmox.volumes.append(disk.bare());
+        }
         if (isDrivePlace(key) && disk.bare().contains("cloudinit"_L1)) {
             vm->proxmox.hasCloudInitDrive = true;
         } else if (key.startsWith(u"unused")) {

@@ -163,6 +163,26 @@ private Q_SLOTS:
         QVERIFY(
             outcome.times.value(id) < expected * 3 / 2 && outcome.times.value(id) > expected / 2);
     }
+
+    void restartsForADiskWithoutHotplugging()
+    {
+        TwoHosts stage;
+        labVm(stage, 420).config[u"hotplug"_s] = u"0"_s;
+        stage.castle.groups[1].dataDisks.insert(u"logs"_s, Mebibytes::fromGibibytes(5));
+        QCOMPARE(subjectsOf(planOf(stage), StepKind::ShutDownVm), {u"worker-1"_s});
+        QCOMPARE(deployCompletely(stage), QString());
+        QVERIFY(labVm(stage, 420).pending.isEmpty());
+    }
+
+    void doesNotTakeAPendingValueAsDone()
+    {
+        TwoHosts stage;
+        stage.growWorkers();
+        labVm(stage, 420).pending[u"memory"_s]
+            = QString::number(stage.castle.groups[1].memory.count);
+        QCOMPARE(deployCompletely(stage), QString());
+        QVERIFY(labVm(stage, 420).pending.isEmpty());
+    }
 };
 
 QTEST_GUILESS_MAIN(TestProxmoxCluster)
