@@ -79,8 +79,8 @@ Result<int> reportVerification(const Verification &found, const Console &console
         found.now.cluster->suggest(Suggestion::Kubeconfig));
     console.print(plan.purpose == Plan::Purpose::Deploy
             ? access.after(Text::tr("Done: all machines are ready (%1).").arg(plan.machines.size()))
-            : Text::tr("Done: no VM, disk or other resource of %1 is left. Images are kept for the "
-                       "next deploy.")
+            : Text::tr("Done: %1 is destroyed, and no leftover VM, disk or other resource was "
+                       "found. Images are kept for the next deploy.")
                   .arg(found.now.cluster->castle.name));
     return 0;
 }

@@ -23,8 +23,9 @@ void tellComplete(RunReport &report, const RunResult &result, Place place)
 {
     if (report.plan.purpose == Plan::Purpose::Destroy) {
         report.kind = RunReport::Kind::Destroyed;
-        report.summary = Text::tr("%1 is destroyed: no VM, disk or other resource is left.")
-                             .arg(report.plan.castleName);
+        report.summary
+            = Text::tr("%1 is destroyed. No leftover VM, disk or other resource was found.")
+                  .arg(report.plan.castleName);
         report.remedy
             = Text::tr("The castle file and the Talos images are kept, so you can deploy again.");
         return;

@@ -98,6 +98,12 @@ Async<QStringList> leftOfDestroyed(
         co_return {};
     }
     CASTELLO_CO_TRY(volumes, findLeftVolumes(cluster, fact, stop));
+    const auto stuck = co_await findStuckDisks(cluster, place, stop);
+    if (!stuck && volumes.isEmpty()) {
+        co_return QStringList {stuck.error().message};
+    }
+    volumes += stuck.value_or(QStringList());
+    volumes.removeDuplicates();
     if (volumes.isEmpty()) {
         co_return {};
     }

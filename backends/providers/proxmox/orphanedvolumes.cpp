@@ -4,11 +4,19 @@
 
 #include "model/base/text.h"
 
+#include <QRegularExpression>
+
 #include <algorithm>
 
 namespace castello {
 
 namespace {
+
+/// Proxmox VE 9.2.11 lists every import image, whatever VMID it is asked for.
+bool isDiskOfVm(const ProxmoxVolume &volume)
+{
+    return !volume.id.contains(u":import/") && !volume.id.contains(u":backup/");
+}
 
 bool isMadeAgain(const Plan &plan, const Step &destroy)
 {
@@ -19,6 +27,43 @@ bool isMadeAgain(const Plan &plan, const Step &destroy)
 }
 
 } // namespace
+
+// Source: qemu-server 9.2 PVE::QemuServer destroy_vm.
+QStringList stuckDisksIn(const QStringList &warnings)
+{
+    static const QRegularExpression stuck(QStringLiteral("Could not remove disk '([^']+)'"));
+    QStringList disks;
+    for (const auto &match : stuck.globalMatch(warnings.join(u'\n'))) {
+        disks.append(match.captured(1));
+    }
+    return disks;
+}
+
+Async<QStringList> findStuckDisks(
+    ProxmoxPointer cluster, proxmox::VmPlaceFact place, std::stop_token stop)
+{
+    const QList<HostRef> hosts {place.host};
+    const auto tasks
+        = co_await cluster->client->endedTasks(hosts, QDateTime::fromSecsSinceEpoch(0), stop);
+    std::optional<EndedTask> last;
+    for (const EndedTask &task : tasks.value_or(QList<EndedTask>())) {
+        if (task.type == u"qmdestroy" && task.subject == QString::number(place.vmid)
+            && (!last || task.startedAt > last->startedAt)) {
+            last = task;
+        }
+    }
+    if (const auto upid = Upid::parse(last ? last->id : QString())) {
+        const auto outcome = co_await cluster->client->await(
+            *upid, cluster->clock, std::chrono::seconds(30), {}, stop);
+        if (outcome) {
+            co_return stuckDisksIn(outcome->warnings);
+        }
+    }
+    co_return failure(stop.stop_requested() ? ErrorCode::Cancelled : ErrorCode::NotFound,
+        Text::tr("the log of the task that destroyed VM %1 could not be read; check that its disks "
+                 "are gone")
+            .arg(place.vmid));
+}
 
 Async<QStringList> findLeftVolumes(
     ProxmoxPointer cluster, proxmox::DestroyFact destroyed, std::stop_token stop)
@@ -40,13 +85,49 @@ Async<QStringList> findLeftVolumes(
             co_return std::unexpected(volumes.error());
         }
         for (const ProxmoxVolume &volume : volumes.value_or(QList<ProxmoxVolume>())) {
-            // Proxmox VE 9.2.11 lists every import image, whatever VMID it is asked for.
-            if (!volume.id.contains(u":import/") && !volume.id.contains(u":backup/")) {
+            if (isDiskOfVm(volume)) {
                 left.append(volume.id);
             }
         }
     }
     co_return left;
+}
+
+Async<StrayVolumes> findStrayVolumes(
+    ProxmoxPointer cluster, ObservedVm vm, QList<ProxmoxHost> hosts, std::stop_token stop)
+{
+    StrayVolumes found;
+    for (const ProxmoxHost &host : std::as_const(hosts)) {
+        const HostRef place {cluster->key, host.name};
+        const bool isOwn = place == vm.host;
+        if (!host.isOnline) {
+            found.uncheckedHosts.append(host.name);
+            continue;
+        }
+        for (const ProxmoxStorage &storage : cluster->inventory.storages.value(host.name)) {
+            // A snapshot has volumes that the config does not name, and that go with the VM.
+            if (!vm.storages.contains(storage.name)
+                || (isOwn ? vm.proxmox.hasSnapshots : storage.isShared)) {
+                continue;
+            }
+            const auto volumes
+                = co_await cluster->client->volumesOf(place, storage.name, vmidOf(vm), stop);
+            if (!volumes && volumes.error().code == ErrorCode::Cancelled) {
+                co_return std::unexpected(volumes.error());
+            }
+            if (!volumes) {
+                found.uncheckedHosts.append(host.name);
+            }
+            for (const ProxmoxVolume &volume : volumes.value_or(QList<ProxmoxVolume>())) {
+                if (isDiskOfVm(volume) && !(isOwn && vm.proxmox.volumes.contains(volume.id))) {
+                    found.volumes.append(
+                        Text::tr("volume %1 on %2").arg(volume.id, place.toString()));
+                }
+            }
+        }
+    }
+    found.uncheckedHosts.removeDuplicates();
+    co_return found;
 }
 
 QString adviceOnLeftVolumes()
@@ -58,7 +139,7 @@ QString adviceOnLeftVolumes()
 
 Async<Leftovers> findLeftovers(ProxmoxPointer cluster, Plan done, std::stop_token stop)
 {
-    Leftovers left;
+    Leftovers left {cluster->leftVolumes};
     std::optional<QList<VmSummary>> listed; // asked once
     for (const Step &step : std::as_const(done.steps)) {
         // One that was made anew is there again; what its old VM left its own step has said.
@@ -66,11 +147,14 @@ Async<Leftovers> findLeftovers(ProxmoxPointer cluster, Plan done, std::stop_toke
             || isMadeAgain(done, step)) {
             continue;
         }
+
+        // A token with Datastore.Allocate still sees them.
         const proxmox::DestroyFact gone {{*step.host, vmidOf(step)}, step.storages};
         CASTELLO_CO_TRY(volumes, findLeftVolumes(cluster, gone, stop));
         for (const QString &volume : std::as_const(volumes)) {
             left.things.append(Text::tr("volume %1 on %2").arg(volume, step.host->toString()));
         }
+        left.things.removeDuplicates();
         if (!listed) {
             CASTELLO_CO_TRY(vms, cluster->client->listVms(stop));
             listed = vms;

@@ -38,6 +38,7 @@ struct ProxmoxCluster
     QMap<QUuid, proxmox::VmPlaceFact> ownClones {};
     QMap<int, HostRef> foundOn {}; ///< VMID → host, where a step went after a VM that was moved
     QSet<int> freeVmids {}; ///< that were asked about since the last look
+    QStringList leftVolumes {}; ///< of the VMs that were destroyed through this object; translated
     bool hasHiddenVms = false; ///< where the castle's VMs go: then every VMID is asked about
 
     [[nodiscard]] ProxmoxCapabilities capabilities() const

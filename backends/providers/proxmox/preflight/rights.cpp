@@ -71,7 +71,7 @@ QList<RequiredRight> rightsOnHardware(const Castle &castle, const QString &key)
 /// One storage may have both parts.
 void addStorages(QList<RequiredRight> &rights, const ProxmoxSettings &provider)
 {
-    // Datastore.Audit shows what a destroyed VM left there.
+    // Datastore.Audit lists a VM's disks, but only while the VM exists.
     const QStringList disks {u"Datastore.AllocateSpace"_s, u"Datastore.Audit"_s};
     const QStringList images {u"Datastore.AllocateTemplate"_s, u"Datastore.Audit"_s};
     const QString path = u"/storage/"_s;

@@ -1,5 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Castello developers
 // SPDX-License-Identifier: Apache-2.0
+#include "backends/providers/proxmox/orphanedvolumes.h"
 #include "backends/providers/proxmox/steps/facts.h"
 #include "backends/providers/proxmox/steps/proxmoxtasks.h"
 #include "backends/providers/proxmox/steps/stepvm.h"
@@ -125,6 +126,15 @@ Async<QString> migrateVm(
         const auto migrated = co_await requestMigration(cluster, step, vm, context, stop);
         if (!migrated) {
 
+            QList<ProxmoxHost> hosts = cluster->inventory.hosts;
+            hosts.removeIf([&target](const ProxmoxHost &it) { return it.name != target.host; });
+            CASTELLO_CO_TRY(stray, findStrayVolumes(cluster, vm, hosts, stop));
+            const auto place
+                = (co_await findVmPlace(cluster, vmidOf(step), stop)).value_or(std::nullopt);
+            if (!stray.volumes.isEmpty() && place && !place->isOnItsWay && place->host != target) {
+                context->warn(Text::tr("the failed migration left disks behind: %1. %2")
+                        .arg(stray.volumes.join(u", "), adviceOnLeftVolumes()));
+            }
             co_return std::unexpected(migrated.error());
         }
     }

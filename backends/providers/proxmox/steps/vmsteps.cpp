@@ -72,8 +72,41 @@ bool hasOfflineHost(const ProxmoxCluster &cluster)
     return !std::ranges::all_of(cluster.inventory.hosts, &ProxmoxHost::isOnline);
 }
 
-/// Precondition: the VM was read right before and is ours.
-Async<void> destroyInSpiteOfHa(
+/// The result of a destroy step. `outcome` is that of its task, if that was seen.
+Async<QString> describeLeftDisks(ProxmoxPointer cluster,
+    StepOrder step,
+    std::optional<TaskOutcome> outcome,
+    StrayVolumes stray,
+    StepNotes *context,
+    std::stop_token stop)
+{
+    Result<QStringList> stuck = stuckDisksIn(outcome.value_or(TaskOutcome()).warnings);
+    // If the log could not be read, the only warning is the task's exit status.
+    if (!outcome || outcome->warnings.value(0).startsWith(u"WARNINGS: ")) {
+        const VmPlaceFact place {*step.host, vmidOf(step)};
+        stuck = co_await findStuckDisks(cluster, place, stop);
+    }
+    if (!stuck) {
+        context->warn(stuck.error().message);
+    }
+    if (!stray.uncheckedHosts.isEmpty()) {
+        context->warn(Text::tr("these hosts could not be checked for disks of VM %1: %2")
+                .arg(step.vm, stray.uncheckedHosts.join(u", ")));
+    }
+    QStringList left = stray.volumes;
+    for (const QString &disk : stuck.value_or(QStringList())) {
+        left.append(Text::tr("volume %1 on %2").arg(disk, step.host->toString()));
+    }
+    cluster->leftVolumes += left;
+    co_return left.isEmpty()
+        ? Text::tr("the VM is destroyed")
+        : Text::tr("the VM is destroyed, but disks with its VMID remain: %1. %2")
+              .arg(left.join(u", "), adviceOnLeftVolumes());
+}
+
+/// Returns nothing if the task that destroyed the VM is not known. Precondition: the VM was read
+/// right before and is ours.
+Async<std::optional<TaskOutcome>> destroyInSpiteOfHa(
     ProxmoxPointer cluster, StepOrder step, StepNotes *context, std::stop_token stop)
 {
     const auto proxmox = cluster->client;
@@ -81,7 +114,7 @@ Async<void> destroyInSpiteOfHa(
         const auto begun = co_await proxmox->destroyVm(*step.host, vmidOf(step), stop);
         const auto done = co_await followOrLook(cluster, step, begun, isGone, context, stop);
         if (done) {
-            co_return {};
+            co_return begun ? std::optional(*done) : std::nullopt;
         }
         if (done.error().code != ErrorCode::Conflict || attempt == kDestroyAttempts) {
             co_return std::unexpected(done.error());
@@ -93,7 +126,7 @@ Async<void> destroyInSpiteOfHa(
         CASTELLO_CO_CHECK(switchVm(cluster, step, Switch::Stop, context, stop));
         CASTELLO_CO_TRY(vm, readProvenVm(cluster, step, stop));
         if (!vm) {
-            co_return {};
+            co_return std::nullopt;
         }
     }
 }
@@ -219,8 +252,20 @@ Async<QString> destroyVm(
     const auto proxmox = cluster->client;
     CASTELLO_CO_CHECK(awaitEarlierTask(cluster, step, kTaskFact, context, stop));
     CASTELLO_CO_TRY(isFree, proxmox->isVmidFree(vmidOf(step), stop));
+    if (isFree && context->recorded(kDestroyFact)) { // an earlier attempt lost sight of its task
+        co_return co_await describeLeftDisks(cluster, step, std::nullopt, {}, context, stop);
+    }
     if (isFree) {
         co_return Text::tr("the VM is destroyed");
+    }
+    // Before the VM is read, because the destroy must follow that at once.
+    StrayVolumes stray;
+    const auto known = std::ranges::find(cluster->knownVms, step.vm, &ObservedVm::id);
+    if (known != cluster->knownVms.end()) {
+        ObservedVm placed = *known;
+        placed.host = *step.host;
+        CASTELLO_CO_TRY(found, findStrayVolumes(cluster, placed, cluster->inventory.hosts, stop));
+        stray = found;
     }
     CASTELLO_CO_TRY(vm, readProvenVm(cluster, step, stop));
     if (!vm) {
@@ -230,12 +275,8 @@ Async<QString> destroyVm(
     if (const auto recorded = context->record(kDestroyFact, fact.toString()); !recorded) {
         co_return std::unexpected(recorded.error());
     }
-    CASTELLO_CO_CHECK(destroyInSpiteOfHa(cluster, step, context, stop));
-    CASTELLO_CO_TRY(left, findLeftVolumes(cluster, fact, stop));
-    co_return left.isEmpty()
-        ? Text::tr("the VM is destroyed")
-        : Text::tr("the VM is destroyed, but disks with its VMID remain: %1. %2")
-              .arg(left.join(u", "_s), adviceOnLeftVolumes());
+    CASTELLO_CO_TRY(outcome, destroyInSpiteOfHa(cluster, step, context, stop));
+    co_return co_await describeLeftDisks(cluster, step, outcome, stray, context, stop);
 }
 
 } // namespace castello::proxmox

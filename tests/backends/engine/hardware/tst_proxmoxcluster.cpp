@@ -183,6 +183,17 @@ private Q_SLOTS:
         QCOMPARE(deployCompletely(stage), QString());
         QVERIFY(labVm(stage, 420).pending.isEmpty());
     }
+
+    void namesDisksOfTheVmOnAnotherHost()
+    {
+        TwoHosts stage;
+        const auto &own = stage.world().hosts[u"pve"_s].storages[u"local-lvm"_s].volumes;
+        stage.world().hosts[u"pve2"_s].storages[u"local-lvm"_s].volumes.insert(
+            u"vm-420-disk-0"_s, own.value(u"vm-420-disk-0"_s));
+        const QString told = stage.told(Plan::Purpose::Destroy);
+        CASTELLO_SAYS(told, u"local-lvm:vm-420-disk-0 on home/pve2");
+        CASTELLO_SAYS(told, u"still exist");
+    }
 };
 
 QTEST_GUILESS_MAIN(TestProxmoxCluster)

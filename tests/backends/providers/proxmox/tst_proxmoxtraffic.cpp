@@ -301,7 +301,8 @@ void TestProxmoxTraffic::tellsWhatADestroyWarnedOf()
     fast.stuckVolumes = fast.volumes.keys();
     host.storages.insert(fast.name, fast);
     for (const lab::Identity &who : {stageToken(), lab::Identity {stageToken().user, {}}}) {
-        m_bench->world.access.grant(who, u"/storage/fast"_s, {u"Datastore.Audit"_s});
+        m_bench->world.access.grant(
+            who, u"/storage/fast"_s, {u"Datastore.Audit"_s, u"Datastore.Allocate"_s});
     }
     m_bench->world.vms.at(400).config[u"scsi7"_s] = u"fast:400/vm-400-disk-7.raw,size=1G"_s;
 
