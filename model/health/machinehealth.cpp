@@ -145,6 +145,13 @@ bool findFailure(const ObservedCastle &seen, const InspectedMachine &machine, He
                     "Check that its storage has free space, then resume the VM at its provider.")});
     } else if (seen.hasNoPower(machine)) {
         item.set(State::Failed, u"Stopped"_s, {}, *diagnose(Trouble {u"VM"_s, u"stopped"_s, {}}));
+    } else if (!machine.vm && !isUnseen && !seen.hosts.isEmpty() && !seen.castle.replica
+        && !seen.hosts.contains(machine.host) && !ready.isTrue()) {
+        item.set(State::Failed,
+            u"HostUnknown"_s,
+            ready.message,
+            {Text::tr("The provider no longer lists the host %1.").arg(machine.host.host),
+                Text::tr("Place the machine on another host in the castle, and review the plan.")});
     } else if (!machine.vm && !isUnseen && !seen.isOffline(machine.host) && !ready.isTrue()) {
         item.set(State::Failed,
             u"Gone"_s,

@@ -19,7 +19,8 @@ namespace {
 /// `420 (worker-1, home/pve)`
 QString named(const ObservedVm &vm)
 {
-    return u"%1 (%2, %3)"_s.arg(vm.id, vm.name, vm.host.toString());
+    return u"%1 (%2)"_s.arg(vm.id,
+        vm.name.isEmpty() ? vm.host.toString() : QString(vm.name + u", "_s + vm.host.toString()));
 }
 
 } // namespace

@@ -41,9 +41,9 @@ struct ChangeRow
 QString machineChangeText(const MachineChange &change, const Machine &machine, bool reboots)
 {
     if (change.action == Action::Create) {
-        return Text::tr("Create the machine with %1 vCPU and %2 of memory")
+        return Text::tr("Create the machine on %3 with %1 vCPU and %2 of memory")
             .arg(machine.cores)
-            .arg(machine.memory.toString());
+            .arg(machine.memory.toString(), machine.host.host);
     }
     // A pill shows the restart of an updated machine.
     QStringList parts {change.action == Action::Update && reboots ? QString() : change.reason};

@@ -6,6 +6,7 @@
 #include "backends/providers/proxmox/images/imageformat.h"
 #include "backends/providers/proxmox/images/imagestate.h"
 #include "backends/providers/proxmox/vmplaces.h"
+#include "model/base/text.h"
 #include "model/providers/proxmox/talosimage.h"
 
 #include <algorithm>
@@ -61,6 +62,22 @@ void guessNames(const Castle &castle, QList<ObservedVm> &vms)
     }
 }
 
+/// `pvecm delnode` leaves the configs of the host's VMs, so they stay listed without their host.
+/// Source: recorded on Proxmox VE 9.2.11.
+void explainRemovedHosts(const QList<ProxmoxHost> &hosts, QList<ObservedVm> &vms)
+{
+    for (ObservedVm &vm : vms) {
+        if (!vm.trouble.isEmpty() && !hosts.isEmpty()
+            && !std::ranges::contains(hosts, vm.host.host, &ProxmoxHost::name)) {
+            vm.trouble
+                = Text::tr("The host %1 was removed from the Proxmox cluster, but the configs of "
+                           "its VMs are still in /etc/pve/nodes/%1. Save the configs of other VMs "
+                           "that you need, and then delete that folder as root on a host.")
+                      .arg(vm.host.host);
+        }
+    }
+}
+
 /// What an interrupted run noted of its clones.
 void recallClones(ProxmoxCluster &cluster, const QList<JournalFact> &facts)
 {
@@ -87,6 +104,7 @@ Async<void> lookAtVms(
             inventory.vms, cluster->settings.pool, ranges, look.known, stop));
     CASTELLO_CO_CHECK(readMovedVms(cluster, &vms, stop));
     world->vms += vms;
+    explainRemovedHosts(inventory.hosts, world->vms);
     cluster->markOwnClones(world->vms);
     guessNames(cluster->castle, world->vms);
     cluster->knownVms = world->vms;

@@ -25,7 +25,8 @@ ProviderWords words()
         .id = Text::tr("VMID"),
         .network = Text::tr("bridge %1"),
         .server = Text::tr("the Proxmox server of “%1”"),
-        .lostHost = Text::tr("Or remove the host from the Proxmox cluster (pvecm delnode)"),
+        .lostHost = Text::tr("Or remove the host from the Proxmox cluster (pvecm delnode), and "
+                             "delete its folder in /etc/pve/nodes"),
     };
 }
 

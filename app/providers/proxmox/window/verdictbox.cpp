@@ -34,7 +34,8 @@ QStringList mendingCommands(const ProxmoxSettings &provider, const ProviderSurve
     for (const RequiredRight &missing : missingRights(required, survey.view.permissions)) {
         whole.append(*std::ranges::find(required, missing.path, &RequiredRight::path));
     }
-    return grantCommands(whole, survey.view.token, survey.view.permissions);
+    const QStringList commands = grantCommands(whole, survey.view.token, survey.view.permissions);
+    return commands.isEmpty() ? commands : commands + userGrantCommands(whole, survey.view.token);
 }
 
 } // namespace

@@ -34,6 +34,8 @@ public:
     /// Whether a custom CPU model has a right of its own. Source: qemu-server
     /// check_cpu_model_access.
     [[nodiscard]] bool hasCpuMappings() const { return m_release >= Release(9, 2); }
+    /// Source: the API schema of 9.2.11, `tpmstate0`.
+    [[nodiscard]] bool allowsQcow2Tpm() const { return m_release >= Release(9, 2); }
     /// `9.2`
     [[nodiscard]] QString name() const
     {

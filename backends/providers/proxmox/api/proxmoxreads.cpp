@@ -43,7 +43,8 @@ ProxmoxStorage toStorage(const QJsonValue &item)
         isTrue(item[u"active"]),
         item[u"avail"].toInteger(),
         item[u"total"].toInteger(),
-        isTrue(item[u"shared"])};
+        isTrue(item[u"shared"]),
+        item[u"enabled"].isUndefined() || isTrue(item[u"enabled"])};
 }
 
 ProxmoxVolume toVolume(const QJsonValue &item)

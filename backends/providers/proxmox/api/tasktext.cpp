@@ -19,6 +19,8 @@ QString taskText(const QString &type, const QString &subject)
         {u"qmshutdown"_s, Text::tr("shuts VM %1 down")},
         {u"qmreboot"_s, Text::tr("restarts VM %1")},
         {u"qmdestroy"_s, Text::tr("destroys VM %1")},
+        {u"qmconfig"_s, Text::tr("changes VM %1")},
+        {u"hamigrate"_s, Text::tr("asks the HA manager to move VM %1")},
         {u"qmigrate"_s, Text::tr("moves VM %1 to another host")},
         {u"qmsnapshot"_s, Text::tr("takes a snapshot of VM %1")},
         {u"resize"_s, Text::tr("grows a disk of VM %1")},

@@ -291,7 +291,9 @@ FormParameters createParameters(const VmSpec &spec)
         parameters.append({u"cpu"_s, kUsualProcessor});
     }
     if (spec.hasSecureBoot) { // the EFI disk has no keys, so the ISO enrolls those of Talos
-        parameters.append({u"tpmstate0"_s, spec.diskStorage + u":1,version=v2.0"_s});
+        const QString volume = spec.allowsQcow2Tpm ? newVolume(spec, 1).toString()
+                                                   : QString(spec.diskStorage + u":1"_s);
+        parameters.append({u"tpmstate0"_s, volume + u",version=v2.0"_s});
     }
     return parameters + hardwareParameters(spec) + networkCards(spec) + systemDisk(spec)
         + nameservers(spec) + dataDisks(spec) + newDevices(spec, {}, true);

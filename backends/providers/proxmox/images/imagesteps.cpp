@@ -18,6 +18,8 @@ using namespace std::chrono_literals;
 namespace {
 
 constexpr int kLooks = 6;
+constexpr int kUploadAttempts
+    = 2; ///< an upload replaces a file of its name, so repeating it is safe
 constexpr auto kBetweenLooks = 5s;
 
 /// Whether it ended well; what came of it is then looked at.
@@ -134,10 +136,23 @@ Async<void> sendImage(
     const QString target = step.host->toString();
     const HttpFile local {
         path, reportPercent(context, Text::tr("uploading the image to %1: %2 %").arg(target))};
-    const auto begun = co_await cluster->client->uploadImage(
-        *step.host, cluster->settings.imageStorage, file, local, stop);
-    CASTELLO_CO_CHECK(awaitImage(cluster, step, file, begun, context, stop));
-    co_return {};
+    // For another host, a busy server closes the connection before it answers, and deletes the
+    // file. Source: recorded on Proxmox VE 9.2.11.
+    for (int attempt = 1;; ++attempt) {
+        const auto begun = co_await cluster->client->uploadImage(
+            *step.host, cluster->settings.imageStorage, file, local, stop);
+        const auto stored = co_await awaitImage(cluster, step, file, begun, context, stop);
+        if (stored || begun || stored.error().code != ErrorCode::UnknownOutcome) {
+            co_return stored;
+        }
+        if (attempt == kUploadAttempts) {
+            co_return failureWithRemedy(ErrorCode::UnknownOutcome,
+                stored.error().message,
+                {Text::tr("Point the provider's “url” at %1, or set “imageTransfer: download”.")
+                        .arg(step.host->host)},
+                stored.error().detail);
+        }
+    }
 }
 
 /// `isReplaced`: half of it lies there. A download refuses to write over that, an upload does not.

@@ -55,6 +55,14 @@ const ProxmoxStorage *findUsable(Judge &judge, const QString &host, const QStrin
         }
         return nullptr;
     }
+    if (!it->isEnabled) {
+        judge.error(u"storage"_s,
+            u".storage"_s,
+            Text::tr("the storage %1 is disabled, or restricted to other hosts than %2")
+                .arg(name, host),
+            Text::tr("enable it for that host under Datacenter, Storage, or use another storage"));
+        return nullptr;
+    }
     if (!it->isActive) {
         judge.error(u"storage"_s,
             u".storage"_s,

@@ -125,6 +125,23 @@ QString grantNote(const QString &who, bool hasCommands)
               .arg(who);
 }
 
+QStringList userGrantCommands(const QList<RequiredRight> &rights, const QString &who)
+{
+    const QString user = userOf(who);
+    if (grantNote(who, true).isEmpty() || rights.isEmpty() || user == who) {
+        return {};
+    }
+    // As comments, so that pasting all commands changes nothing about another person's user.
+    QStringList lines {u"# "_s
+        + Text::tr("Only if the user %1 exists for Castello, also run these without the #:")
+            .arg(user)};
+    for (const RequiredRight &right : rights) {
+        lines.append(u"# "_s + aclCommand(right.path, u"--users "_s + shellWord(user), right.role));
+    }
+    lines.replaceInStrings(u"\n"_s, u" "_s);
+    return lines;
+}
+
 QStringList setupCommands(const ProxmoxSettings &provider,
     const QStringList &hosts,
     const QString &token,
@@ -132,7 +149,10 @@ QStringList setupCommands(const ProxmoxSettings &provider,
     const VnetZones &zones,
     const QList<RequiredRight> &further)
 {
-    const QList<RequiredRight> rights = requiredRights(provider, hosts, server, zones) + further;
+    QList<RequiredRight> rights = requiredRights(provider, hosts, server, zones) + further;
+    if (hosts.size() > 1) {
+        rights.append(rightToMigrate(provider));
+    }
     const QString user = shellWord(userOf(token));
     QStringList commands {u"pveum pool add "_s + shellWord(provider.pool)};
     QString addUser = u"pveum user add "_s + user;

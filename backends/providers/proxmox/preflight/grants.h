@@ -29,6 +29,10 @@ namespace castello {
 /// Castello. Translated.
 [[nodiscard]] QString grantNote(const QString &who, bool hasCommands);
 
+/// Commands that grant the same to the token's user, as comments. Empty where grantCommands does
+/// that, or the user lacks nothing.
+[[nodiscard]] QStringList userGrantCommands(const QList<RequiredRight> &rights, const QString &who);
+
 /// What is run once, so that there are a pool and a user with a token, whose secret Proxmox then
 /// prints; the last ones are grantCommands(). A user that these make is given the rights, too, one
 /// that was there keeps what it has. One that finds what it makes fails and does no harm.

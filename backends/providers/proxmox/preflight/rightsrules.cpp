@@ -25,7 +25,7 @@ QString remedyFor(const Judge &judge, const QList<RequiredRight> &rights, const 
     const QStringList commands = grantCommands(rights, who, judge.view.permissions);
     QStringList remedy;
     if (!commands.isEmpty()) {
-        remedy.append(how.arg(toCopy(commands)));
+        remedy.append(how.arg(toCopy(commands + userGrantCommands(rights, who))));
     }
     if (const QString note = grantNote(who, !commands.isEmpty()); !note.isEmpty()) {
         remedy.append(note);

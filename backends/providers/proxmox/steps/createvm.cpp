@@ -53,6 +53,7 @@ VmSpec specOf(const ProxmoxCluster &cluster, const Machine &machine, int vmid, c
     spec.name = machine.name;
     spec.pool = provider.pool;
     spec.smbiosUuid = machine.id.uuid;
+    spec.allowsQcow2Tpm = cluster.capabilities().allowsQcow2Tpm();
     spec.diskStorage = storageOf(provider, machine);
     spec.dataStorages = storagesOfFurtherDisks(provider, machine, {});
     for (const ProxmoxStorage &storage : cluster.inventory.storages.value(machine.host.host)) {

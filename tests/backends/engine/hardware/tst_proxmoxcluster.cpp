@@ -3,7 +3,10 @@
 //
 // Faults that were seen on a real Proxmox VE 9.2.11 cluster of three hosts.
 
+#include "backends/lab/core/faults/faultreader.h"
 #include "backends/lab/core/operations/outage.h"
+#include "backends/lab/core/operations/vmmigration.h"
+#include "model/plan/plandraft.h"
 #include "tests/backends/engine/hardware/smallcluster.h"
 
 #include <QTest>
@@ -194,12 +197,30 @@ private Q_SLOTS:
         CASTELLO_SAYS(told, u"local-lvm:vm-420-disk-0 on home/pve2");
         CASTELLO_SAYS(told, u"still exist");
     }
+
+    void namesTheFolderOfARemovedHost()
+    {
+        TwoHosts stage;
+        lab::stealVm(stage.world(), 421, u"pve2"_s);
+        lab::loseHost(stage.world(), u"pve2"_s, 0s);
+        stage.world().hosts.remove(u"pve2"_s); // as pvecm delnode
+        CASTELLO_SAYS(deployRefusal(stage), u"/etc/pve/nodes/pve2");
+    }
+
+    void repeatsAnUploadThatTheServerDropped()
+    {
+        CastleStage stage(smallCluster());
+        std::get<ProxmoxSettings>(stage.castle.providers.first()).imageTransfer
+            = ImageTransfer::Upload;
+        stage.universe.world.faults = lab::FaultScript(lab::readScenario(
+            R"({"faults": [{"request": "POST /nodes/*/storage/*/upload", "fault": "closed"}]})", {})
+                .value());
+        QCOMPARE(deployFailure(stage), QString());
+    }
 };
 
 QTEST_GUILESS_MAIN(TestProxmoxCluster)
 
 } // namespace tst_proxmoxcluster
 
-#include "backends/lab/core/operations/vmmigration.h"
-#include "model/plan/plandraft.h"
 #include "tst_proxmoxcluster.moc"
