@@ -133,7 +133,15 @@ void KubernetesCluster::tickPods(const Mishaps &mishaps)
         pod.isNoisy = mishaps.hits(Mishap::NoisyLog, pod.image);
         const bool mayRun = pod.app == u"kube-apiserver" ? ready.value(pod.kubernetesNode)
                                                          : ready.contains(pod.kubernetesNode);
-        if (pod.isReady != (pod.failure == Pod::Failure::None && mayRun && hasVolumes(pod))) {
+        const bool cannotMount = !pod.isReady && !pod.kubernetesNode.isEmpty()
+            && std::ranges::any_of(pod.claims, [&](const QString &claim) {
+                   return mishaps.hits(Mishap::FailingMount, pod.space + u'/' + claim);
+               });
+        if (std::exchange(pod.cannotMount, cannotMount) != cannotMount) {
+            pod.resourceVersion = nextVersion();
+        }
+        if (pod.isReady
+            != (pod.failure == Pod::Failure::None && mayRun && hasVolumes(pod) && !cannotMount)) {
             pod.isReady = !pod.isReady;
             pod.readySince = m_now;
             pod.resourceVersion = nextVersion();

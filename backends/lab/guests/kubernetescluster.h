@@ -74,6 +74,7 @@ struct Pod : PodTemplate
     Scheduler::Time created {};
     bool isReady = false;
     bool isNoisy = false;
+    bool cannotMount = false;
     QString configVersion; ///< of a static pod
     Scheduler::Time readySince {}; ///< when isReady last changed
 };

@@ -27,6 +27,7 @@ const QMap<QString, Mishap> &Mishaps::names()
         {u"registry-away"_s, Mishap::RegistryAway},
         {u"failing-release"_s, Mishap::FailingRelease},
         {u"panicking-release"_s, Mishap::PanickingRelease},
+        {u"failing-mount"_s, Mishap::FailingMount},
         {u"stuck-rebuild"_s, Mishap::StuckRebuild},
         {u"backup-target-away"_s, Mishap::BackupTargetAway},
         {u"backup-target-full"_s, Mishap::BackupTargetFull},

@@ -31,6 +31,8 @@ enum class Mishap {
     BackupTargetAway,
     BackupTargetFull,
     BackupTargetSlow, ///< a twentieth of its speed
+    FailingMount, ///< of a PVC, `NAMESPACE/NAME`: its volume attaches, and the kubelet cannot mount
+                  ///< it
     IsolatedHost, ///< its machines run and write on, and nobody reaches them
 };
 

@@ -59,6 +59,13 @@ QJsonArray conditionsOf(const KubernetesNode &object)
 /// Source: the messages of kubelet 1.34. Why a pull failed stands only in its event.
 QJsonObject containerStatusOf(const Pod &pod)
 {
+    if (pod.cannotMount) { // only its events say why
+        return {{u"name"_s, pod.container},
+            {u"image"_s, pod.image},
+            {u"ready"_s, false},
+            {u"state"_s,
+                QJsonObject {{u"waiting"_s, QJsonObject {{u"reason"_s, u"ContainerCreating"_s}}}}}};
+    }
     const bool runs = pod.failure == Pod::Failure::None;
     const bool isMissing = pod.failure == Pod::Failure::MissingImage;
     const QJsonObject waiting {

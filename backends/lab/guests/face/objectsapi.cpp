@@ -131,6 +131,13 @@ HttpResponse answerForObjects(const HttpRequest &request,
     const QUrlQuery query(QString::fromLatin1(request.query()));
     const ObjectKey key {kind.apiVersion, kind.name, space, name};
     const QByteArray type = request.header("Content-Type").split(';').first();
+    // Source: recorded with Longhorn 1.12.1 while a manager was starting.
+    if (request.method != "GET" && kind.apiVersion.startsWith(u"longhorn.io/")
+        && now < objects.longhornWebhookReturns) {
+        return kubernetesStatus(500,
+            u"InternalError"_s,
+            u"Internal error occurred: failed calling webhook \"mutator.longhorn.io\": failed to call webhook: connect: connection refused"_s);
+    }
     if (request.method == "GET" && name.isEmpty()) {
         QJsonArray items;
         for (const QJsonObject &object : objects.list(kind.apiVersion, kind.name, space)) {

@@ -19,6 +19,7 @@ using namespace std::chrono_literals;
 namespace {
 
 constexpr auto kRetry = 1min;
+constexpr auto kDependencyRetry = 30s; ///< the default of --requeue-dependency
 const QString kManager = u"kustomize-controller"_s;
 const QString kKustomizations = u"kustomize.toolkit.fluxcd.io/v1"_s;
 
@@ -158,8 +159,13 @@ Condition KustomizeController::reconcile(ObjectStore &objects,
     if (run.revision != revision || run.generation != generation) {
         run = {run.request, revision, generation, false, {}, now, run.applied};
     }
+    if (now < run.dependenciesCheckedAt) {
+        const QJsonValue old = kustomization["status"_L1]["conditions"_L1].toArray().last();
+        return {u"Ready"_s, u"False"_s, u"DependencyNotReady"_s, old["message"_L1].toString()};
+    }
     if (const QString missing = missingDependency(objects, kustomization, revision);
         !missing.isEmpty()) {
+        run.dependenciesCheckedAt = run.isApplied ? Scheduler::Time() : now + kDependencyRetry;
         run.lateAt = {};
         return {u"Ready"_s,
             u"False"_s,
@@ -232,7 +238,7 @@ Timers KustomizeController::timers() const
 {
     Timers timers;
     for (const Run &run : m_runs) {
-        timers << run.next << run.lateAt;
+        timers << run.next << run.lateAt << run.dependenciesCheckedAt;
     }
     return timers;
 }

@@ -31,6 +31,7 @@ private:
         Scheduler::Time lateAt {};
         Scheduler::Time next {}; ///< when it is tried again after it failed
         QList<ObjectKey> applied {};
+        Scheduler::Time dependenciesCheckedAt {}; ///< for the next time, after one was not ready
     };
     /// What a Kustomization is told about itself now.
     Condition reconcile(ObjectStore &objects,

@@ -56,6 +56,17 @@ void addOfPods(QList<Statement> &all, const KubernetesCluster &kubernetes)
         if (pod.kubernetesNode.isEmpty() || pod.owner != Pod::Owner::ReplicaSet) {
             continue;
         }
+        if (pod.cannotMount) { // Source: recorded on Kubernetes v1.34.3 with Longhorn 1.12.1.
+            all.append({{u"v1"_s, u"Pod"_s, pod.space, pod.name},
+                pod.uid,
+                u"kubelet"_s,
+                pod.kubernetesNode,
+                true,
+                u"FailedMount"_s,
+                u"MountVolume.MountDevice failed for volume \"%1\" : rpc error: code = Internal desc = mount failed"_s
+                    .arg(pod.claims.first())});
+            continue;
+        }
         const bool isMissing = pod.failure == Pod::Failure::MissingImage;
         const bool fails = pod.failure != Pod::Failure::None;
         all.append({{u"v1"_s, u"Pod"_s, pod.space, pod.name},

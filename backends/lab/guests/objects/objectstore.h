@@ -34,6 +34,9 @@ struct ObjectKey
 class ObjectStore
 {
 public:
+    /// An injected fault: the API refuses changes to Longhorn's objects until then.
+    Scheduler::Time longhornWebhookReturns {};
+
     /// With the namespaces that every cluster has.
     /// No two of different `life` give the same uid.
     explicit ObjectStore(int life = 0);

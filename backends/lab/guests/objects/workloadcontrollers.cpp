@@ -94,7 +94,7 @@ void WorkloadControllers::tick(ObjectStore &objects,
         const bool lacksVolumes
             = !pods.claims.isEmpty() && std::ranges::any_of(kubernetes.pods(), [&](const Pod &pod) {
                   return pod.app == pods.app && pod.space == pods.space
-                      && !kubernetes.hasVolumes(pod);
+                      && (!kubernetes.hasVolumes(pod) || pod.cannotMount);
               });
         const bool isRunning
             = rollout.running.update(hasMachine, now) && well == wanted && !lacksVolumes;
