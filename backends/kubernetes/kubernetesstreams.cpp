@@ -16,7 +16,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-constexpr std::chrono::seconds kWatchTime {290};
+constexpr std::chrono::seconds kWatchTime {350};
 constexpr std::chrono::seconds kQuietLog {60};
 constexpr qsizetype kLongestWatchEvent = 16 << 20; ///< etcd takes no object of a tenth of that
 
@@ -33,6 +33,8 @@ QByteArray collectionOf(Watched kind)
         "/apis/helm.toolkit.fluxcd.io/v2/helmreleases",
         "/apis/longhorn.io/v1beta2/volumes",
         "/apis/longhorn.io/v1beta2/nodes",
+        "/apis/longhorn.io/v1beta2/replicas",
+        "/apis/longhorn.io/v1beta2/instancemanagers",
         "/apis/longhorn.io/v1beta2/backuptargets",
         "/apis/longhorn.io/v1beta2/backups",
         "/apis/longhorn.io/v1beta2/recurringjobs",

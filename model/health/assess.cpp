@@ -12,8 +12,6 @@ namespace castello {
 
 using namespace Qt::StringLiterals;
 
-namespace {
-
 QStringList consequencesForVolumes(const ObservedCastle &seen, const QStringList &machines)
 {
     const QMap<QString, QStringList> places = replicaPlaces(seen); // failed ones among them
@@ -46,8 +44,6 @@ QStringList consequencesForVolumes(const ObservedCastle &seen, const QStringList
     }
     return sentences;
 }
-
-} // namespace
 
 QList<HealthItem> assessHealth(const ObservedCastle &seen)
 {

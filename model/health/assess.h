@@ -19,6 +19,10 @@ namespace castello {
 [[nodiscard]] QStringList consequencesForWorkloads(
     const ObservedCastle &seen, const QStringList &machines);
 
+/// The part that is about volumes.
+[[nodiscard]] QStringList consequencesForVolumes(
+    const ObservedCastle &seen, const QStringList &machines);
+
 // The layers of assessHealth.
 
 [[nodiscard]] QList<HealthItem> machineHealth(const ObservedCastle &seen);

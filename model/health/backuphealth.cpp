@@ -100,7 +100,12 @@ void judgeBackups(const ObservedCastle &seen, const QJsonObject &volume, HealthI
             u"BackupOverdue"_s,
             error,
             {Text::tr("At least two scheduled backups have failed or did not run."),
-                {Text::tr("Check that the backup target has free space, then start a backup"),
+                {error.contains(u"AccessDenied")
+                            || error.contains(u"permission denied", Qt::CaseInsensitive)
+                        ? Text::tr(
+                              "Allow Longhorn to write to the backup target, then start a backup")
+                        : Text::tr(
+                              "Check that the backup target has free space, then start a backup"),
                     SuggestedCommand {Suggestion::Backup, {}, {item.name}}}});
         item.consequence = loss;
     } else if (seen.unlistedClaims.contains(item.name)) {

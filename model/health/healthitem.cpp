@@ -92,8 +92,9 @@ QString kindText(const HealthItem &item)
     case HealthKind::Service:
         return Text::tr("Service", "health");
     case HealthKind::Volume:
-        return item.type.isEmpty() ? Text::tr("Volume", "health")
-                                   : Text::tr("Backup target", "health");
+        return item.type.isEmpty()   ? Text::tr("Volume", "health")
+            : item.type == u"Backup" ? Text::tr("Backup", "health")
+                                     : Text::tr("Backup target", "health");
     case HealthKind::Certificate:
         return Text::tr("Certificate", "health");
     case HealthKind::Flux:

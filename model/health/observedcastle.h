@@ -23,6 +23,8 @@ enum class Watched {
     HelmReleases,
     Volumes,
     LonghornMachines,
+    Replicas,
+    InstanceManagers,
     BackupTargets,
     Backups,
     RecurringJobs,

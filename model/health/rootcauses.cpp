@@ -91,6 +91,7 @@ QString reasonText(const HealthItem &item)
         {u"Unavailable"_s, Text::tr("Unavailable", "health")},
         {u"Unreachable"_s, Text::tr("Unreachable", "health")},
         {u"HostUnknown"_s, Text::tr("Host not listed", "health")},
+        {u"NotRead"_s, Text::tr("Status unknown", "health")},
         {u"HostsOffline"_s, Text::tr("Hosts offline", "health")},
         {u"Unseen"_s, Text::tr("Status unknown", "health")},
         {u"degraded"_s, Text::tr("Replicas are missing", "health")},

@@ -115,8 +115,88 @@ QString usersOf(const QJsonObject &volume)
                           : u' ' + Text::tr("Pods that use the volume: %1.").arg(someOf(pods));
 }
 
-HealthItem volumeItem(
-    const ObservedCastle &seen, const QJsonObject &volume, const QStringList &places)
+/// A volume's Replica objects. The robustness of a detached volume is `unknown`, whatever they say.
+struct ReplicaTally
+{
+    int healthy = 0;
+    QStringList failedOn;
+    bool isRebuilding = false;
+};
+
+QMap<QString, ReplicaTally> tallyReplicas(const ObservedCastle &seen)
+{
+    QMap<QString, ReplicaTally> byVolume;
+    for (const QJsonObject &replica : seen.objects[Watched::Replicas]) {
+        const QJsonValue spec = replica[u"spec"];
+        ReplicaTally &tally = byVolume[spec[u"volumeName"].toString()];
+        if (!spec[u"failedAt"].toString().isEmpty()) {
+            tally.failedOn.append(spec[u"nodeID"].toString());
+        } else if (!spec[u"healthyAt"].toString().isEmpty()) {
+            ++tally.healthy;
+        } else {
+            tally.isRebuilding |= !spec[u"nodeID"].toString().isEmpty();
+        }
+    }
+    return byVolume;
+}
+
+Diagnosis diagnosisOfReplicas(const ObservedCastle &seen, const ReplicaTally &replicas)
+{
+    if (replicas.isRebuilding) {
+        return {Text::tr("A replica has failed, and Longhorn is rebuilding it."),
+            Text::tr("Do not restart any machine until the volume is healthy again.")};
+    }
+    for (const QString &machine : replicas.failedOn) {
+        if (seen.kubernetesNode(machine).value(u"spec")[u"unschedulable"].toBool()) {
+            return {Text::tr("The replica on %1 has stopped, and Longhorn does not rebuild it "
+                             "while that node is cordoned.")
+                        .arg(machine),
+                {Text::tr("Uncordon the node"),
+                    SuggestedCommand {Suggestion::Uncordon, {}, {machine}}}};
+        }
+    }
+    return {Text::tr("A replica has failed, and no rebuild is running. Longhorn may wait ten "
+                     "minutes, or until a detached volume is used."),
+        Text::tr("Do not restart any machine until the volume is healthy again.")};
+}
+
+/// A cordoned node has none, and a machine that is down is reported by itself.
+QList<HealthItem> instanceManagerItems(const ObservedCastle &seen)
+{
+    QList<HealthItem> items;
+    for (const QJsonObject &manager : seen.objects[Watched::InstanceManagers]) {
+        const QString machine = manager[u"spec"][u"nodeID"].toString();
+        const auto trouble
+            = troubleOfInstanceManager(manager, seen.objects[Watched::Events].values());
+        if (!trouble || seen.isDown(machine)
+            || seen.kubernetesNode(machine).value(u"spec")[u"unschedulable"].toBool()) {
+            continue;
+        }
+        HealthItem item {HealthKind::Service,
+            trouble->part,
+            {},
+            seen.machines[machine].items + QStringList {u"components.longhorn"_s}};
+        if (trouble->isUnderWay()) {
+            item.state = HealthState::Progressing;
+        } else {
+            item.set(HealthState::Failed,
+                trouble->state,
+                trouble->words,
+                diagnose(*trouble).value_or(
+                    Diagnosis {Text::tr("Longhorn's instance manager does not run."),
+                        Text::tr("Check the resource's events and logs for the cause.")}));
+            item.consequence = Text::tr("Longhorn cannot attach, back up or restore volumes on %1.")
+                                   .arg(machine);
+        }
+        items.append(item);
+    }
+    return items;
+}
+
+HealthItem volumeItem(const ObservedCastle &seen,
+    const QJsonObject &volume,
+    const QStringList &places,
+    const ReplicaTally &replicas)
 {
     const QJsonValue status = volume[u"status"];
     HealthItem item {HealthKind::Volume, nameOfVolume(volume)};
@@ -142,7 +222,9 @@ HealthItem volumeItem(
                       Text::tr("Salvage a replica in the Longhorn UI, or restore a backup.")});
         item.consequence
             = Text::tr("The volume's data cannot be read or written.") + usersOf(volume);
-    } else if (robustness == u"degraded" || scheduled.isFalse() || !lost.isEmpty()) {
+    } else if (robustness == u"degraded" || scheduled.isFalse() || !lost.isEmpty()
+        || (robustness != u"healthy" && !replicas.failedOn.isEmpty()
+            && replicas.healthy < wanted)) {
         item.set(HealthState::Degraded,
             u"degraded"_s,
             scheduled.message,
@@ -151,8 +233,7 @@ HealthItem volumeItem(
                 ? Diagnosis {Text::tr(
                                  "Too few machines have free space for the volume's replicas."),
                       Text::tr("Add a worker with a data disk, or reduce the number of replicas.")}
-                : Diagnosis {Text::tr("A replica has failed, and Longhorn is rebuilding it."),
-                      Text::tr("Do not restart any machine until the volume is healthy again.")});
+                : diagnosisOfReplicas(seen, replicas));
         const qsizetype left
             = std::clamp<qsizetype>(places.size() - lost.size(), 1, std::max(wanted - 1, 1));
         item.consequence
@@ -191,6 +272,13 @@ HealthItem backupTargetItem(const QJsonObject &target)
         item.consequence
             = Text::tr("No volumes are backed up, and Castello refuses to destroy the cluster.");
         item.since = away.since;
+    } else if (!target[u"status"][u"available"].toBool()) {
+        item.set(HealthState::Unknown,
+            u"NotRead"_s,
+            item.words,
+            {Text::tr("Longhorn has not read the backup target yet."),
+                Text::tr("If this lasts, check Longhorn's pods and instance managers.")});
+        item.consequence = Text::tr("Volumes cannot be backed up or restored until it has.");
     }
     return item;
 }
@@ -260,9 +348,12 @@ QList<HealthItem> storageHealth(const ObservedCastle &seen)
         }
     }
     const QMap<QString, QStringList> places = replicaPlaces(seen);
+    const QMap<QString, ReplicaTally> replicas = tallyReplicas(seen);
     for (const QJsonObject &volume : seen.objects[Watched::Volumes]) {
-        items.append(volumeItem(seen, volume, places[volume[u"metadata"][u"name"].toString()]));
+        const QString name = volume[u"metadata"][u"name"].toString();
+        items.append(volumeItem(seen, volume, places[name], replicas[name]));
     }
+    items += instanceManagerItems(seen);
     if (const QJsonObject target
         = seen.objects[Watched::BackupTargets].value(u"longhorn-system/default"_s);
         seen.castle.components.backups && !target.isEmpty()) {

@@ -26,51 +26,34 @@ struct PodTally
     QList<LogSource> logs;
 };
 
-/// A kubelet says why a pull failed once, and then only that it backs off; its event keeps the
-/// cause.
-QString pullFailureOf(const ObservedCastle &seen, const QJsonObject &pod)
-{
-    for (const QJsonObject &event : seen.objects[Watched::Events]) {
-        const QString message = event[u"message"].toString();
-        if (event[u"involvedObject"][u"uid"] == pod[u"metadata"][u"uid"]
-            && message.startsWith(u"Failed to pull")) {
-            return message;
-        }
-    }
-    return {};
-}
-
-bool wasOomKilled(const QJsonObject &pod, const QString &container)
-{
-    return std::ranges::any_of(
-        pod[u"status"][u"containerStatuses"].toArray(), [&](const QJsonValue &status) {
-            return status[u"name"] == container
-                && status[u"lastState"][u"terminated"][u"reason"] == "OOMKilled"_L1;
-        });
-}
-
 std::optional<Trouble> lastingTroubleOf(const ObservedCastle &seen, const QJsonObject &pod)
 {
-    constexpr qint64 kSchedulingSeconds = 60; // a volume is made, a machine gets ready
+    constexpr qint64 kSettlingSeconds = 60; // a volume is made or attached, a machine gets ready
     const ObjectCondition scheduled = findCondition(pod[u"status"], u"PodScheduled");
-    if (scheduled.reason == u"Unschedulable"
-        && scheduled.since.secsTo(seen.now) > kSchedulingSeconds) {
-        return Trouble {u"pod"_s, scheduled.reason, scheduled.message};
-    }
-    for (Trouble trouble : containerTroubles(pod[u"status"].toObject())) {
-        if (trouble.isUnderWay() || trouble.state == u"NotReady") {
-            continue;
+    const QDateTime since = scheduled.since.isValid()
+        ? scheduled.since
+        : timeOf(pod[u"metadata"][u"creationTimestamp"]);
+    const bool isSettling = since.secsTo(seen.now) <= kSettlingSeconds;
+    for (const Trouble &trouble : podTroubles(pod, seen.objects[Watched::Events].values())) {
+        const bool mayPass
+            = trouble.state == u"Unschedulable" || trouble.state.startsWith(u"Failed");
+        if (!trouble.isUnderWay() && trouble.state != u"NotReady" && !(mayPass && isSettling)) {
+            return trouble;
         }
-        if (const QString cause
-            = trouble.state.contains(u"ImagePull") ? pullFailureOf(seen, pod) : QString();
-            !cause.isEmpty()) {
-            trouble.words = cause;
-        } else if (wasOomKilled(pod, trouble.part)) {
-            trouble.state = u"OOMKilled"_s;
-        }
-        return trouble;
     }
     return std::nullopt;
+}
+
+/// A container that exits until the API server is up has recovered once it has run much longer than
+/// the time before.
+bool hasRecovered(const ObservedCastle &seen, const QJsonValue &status)
+{
+    constexpr qint64 kLeastSeconds = 30;
+    const QJsonValue last = status[u"lastState"][u"terminated"];
+    const QDateTime lastStart = timeOf(last[u"startedAt"]);
+    return lastStart.isValid()
+        && timeOf(status[u"state"][u"running"][u"startedAt"]).secsTo(seen.now)
+        > std::max(kLeastSeconds, 3 * lastStart.secsTo(timeOf(last[u"finishedAt"])));
 }
 
 /// Without a readiness probe, a container that keeps dying is ready most of the time.
@@ -83,7 +66,7 @@ std::optional<Trouble> restartsOf(const ObservedCastle &seen, const QJsonObject 
         // Its machine's restart ends it with the reason `Unknown`.
         const bool died = last[u"reason"] == "Error"_L1 || last[u"reason"] == "OOMKilled"_L1;
         if (died && status[u"restartCount"].toInt() >= kSeveral && end.isValid()
-            && end.secsTo(seen.now) < kProgressSeconds) {
+            && end.secsTo(seen.now) < kProgressSeconds && !hasRecovered(seen, status)) {
             return Trouble {status[u"name"].toString(),
                 last[u"reason"].toString(),
                 last[u"message"].toString()};

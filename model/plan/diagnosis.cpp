@@ -217,6 +217,20 @@ const QList<FailureSignature> &workloadSignatures()
                 "exits"),
             Suggestion::PreviousLogs},
         {{},
+            R"(\[Failed(Mount|AttachVolume|MapVolume)\])",
+            QT_TRANSLATE_NOOP(
+                "castello::Diagnosis", "A volume of the pod cannot be attached or mounted."),
+            QT_TRANSLATE_NOOP("castello::Diagnosis",
+                "The message names the volume. Check that it exists, that Longhorn is healthy, and "
+                "the kernel log of the pod's machine.")},
+        {{},
+            R"(\[OutOf(cpu|memory)\])",
+            QT_TRANSLATE_NOOP("castello::Diagnosis",
+                "The machine has too few cores or too little memory for the pods that must run on "
+                "it."),
+            QT_TRANSLATE_NOOP("castello::Diagnosis",
+                "Give the machine's group more cores or memory, and deploy.")},
+        {{},
             R"(\[Unschedulable\].*PersistentVolumeClaim)",
             QT_TRANSLATE_NOOP("castello::Diagnosis",
                 "The pod is waiting for a volume that has not been provisioned."),
@@ -307,7 +321,9 @@ std::optional<Diagnosis> diagnose(const Step &step, const Error &error, const Co
     all += signatures();
     const auto known = std::ranges::find_if(
         all, [&](const FailureSignature &signature) { return fits(signature, step, error); });
-    if (step.kind == StepKind::AwaitFlux && known != all.end() && known->steps.isEmpty()) {
+    const bool awaitsPods = step.kind == StepKind::AwaitFlux
+        || step.kind == StepKind::AwaitBackupTarget || step.kind == StepKind::RestoreVolume;
+    if (awaitsPods && (known == all.end() || known->steps.isEmpty())) {
         for (const FailureSignature &signature :
             workloadSignatures()) { // it is a pod of Flux's that fails, not Talos
             if (fits(signature, step, error)) {

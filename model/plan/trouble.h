@@ -59,4 +59,20 @@ struct TalosService
 /// The containers of a pod that are not ready. Source: Kubernetes core/v1 PodStatus.
 [[nodiscard]] QList<Trouble> containerTroubles(const QJsonObject &podStatus);
 
+/// The newest event about an object, as a trouble of `part`, if that event is a warning. `object`
+/// is the UID of the object, or the name of a pod.
+[[nodiscard]] std::optional<Trouble> newestWarning(
+    const QList<QJsonObject> &events, const QString &object, const QString &part);
+
+/// Why a pod is not ready: the scheduler's or the kubelet's refusal, its containers, and where
+/// those say nothing specific, its newest warning. Waits and health both use it.
+[[nodiscard]] QList<Trouble> podTroubles(const QJsonObject &pod, const QList<QJsonObject> &events);
+
+/// Nothing while it runs. Source: longhorn-manager 1.12.1, instance_manager_controller.go.
+[[nodiscard]] std::optional<Trouble> troubleOfInstanceManager(
+    const QJsonObject &manager, const QList<QJsonObject> &events);
+
+/// Failures come first, and last whatever only waits for something else.
+void sortBySpecificity(QList<Trouble> &troubles);
+
 } // namespace castello

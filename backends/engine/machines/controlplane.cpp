@@ -171,6 +171,7 @@ Async<QString> awaitControlPlane(
             co_return std::unexpected(unstableControlPlane(machine.name, missing, troubles));
         }
         context->report(missing);
+        context->explain(troubles);
         CASTELLO_CO_CHECK(cluster->clock->sleepFor(kBetweenChecks, stop));
         steadySince = cluster->clock->now();
     }

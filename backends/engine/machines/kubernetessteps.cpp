@@ -128,6 +128,11 @@ Async<QString> awaitReady(
         }
         const bool isReady
             = own && *own && cluster->machineOf(**own) == *step.machine && (*own)->isReady;
+        if (own && *own && (*own)->isReady && !isReady) {
+            condition = Text::tr("waiting for the machine to register; the Ready node %1 has the "
+                                 "system UUID of another machine")
+                            .arg(step.subject);
+        }
         if (isReady) {
             const auto missing = co_await missingOnMachine(cluster, *step.machine, stop);
             if (!missing && !mayPass(missing.error())) {

@@ -3,8 +3,10 @@
 #include "backends/engine/observation/layerbelow.h"
 
 #include "backends/async/clock.h"
+#include "backends/engine/volumes/volumeaccess.h"
 #include "backends/kubernetes/kubernetesobjects.h"
 #include "backends/providers/provider.h"
+#include "model/base/text.h"
 
 namespace castello::steps {
 
@@ -28,11 +30,17 @@ Troubles ofPods(ClusterPointer cluster,
     }
     const KubernetesRef kind {u"v1"_s, u"Pod"_s, space};
     CASTELLO_CO_TRY(pods, kubernetes->objects().list(kind, stop));
+    pods.removeIf(
+        [&](const QJsonObject &pod) { return !isMeant(pod) || podTroubles(pod, {}).isEmpty(); });
+    QMap<QString, QList<QJsonObject>> events; // by namespace
     QList<Trouble> troubles;
     for (const QJsonObject &pod : std::as_const(pods)) {
-        if (isMeant(pod)) {
-            troubles += containerTroubles(pod[u"status"].toObject());
+        const KubernetesRef itsEvents {u"v1"_s, u"Event"_s, refOf(pod).space};
+        if (!events.contains(itsEvents.space)) {
+            CASTELLO_CO_TRY(listed, kubernetes->objects().list(itsEvents, stop));
+            events.insert(itsEvents.space, listed);
         }
+        troubles += podTroubles(pod, events.value(itsEvents.space));
     }
     co_return troubles;
 }
@@ -110,6 +118,46 @@ Troubles ofFlux(ClusterPointer cluster, Step step, std::stop_token stop)
     return ofPods(std::move(cluster), {}, isItsOwn, std::move(stop));
 }
 
+Troubles ofSystemPods(ClusterPointer cluster, Step, std::stop_token stop)
+{
+    return ofPods(
+        std::move(cluster),
+        u"kube-system"_s,
+        [](const QJsonObject &) { return true; },
+        std::move(stop));
+}
+
+/// Longhorn does its work in instance managers. It starts none on a cordoned node, and deletes a
+/// pod that the kubelet has rejected, so only an event says why that is missing.
+Troubles ofLonghorn(ClusterPointer cluster, Step step, std::stop_token stop)
+{
+    const QString space = longhornRef({}).space;
+    const auto any = [](const QJsonObject &) { return true; };
+    CASTELLO_CO_TRY(troubles, ofPods(cluster, space, any, stop));
+    const KubernetesClient kubernetes = *cluster->kubernetes(); // it has answered
+    const KubernetesRef anyEvent {u"v1"_s, u"Event"_s, space};
+    CASTELLO_CO_TRY(events, kubernetes.objects().list(anyEvent, stop));
+    CASTELLO_CO_TRY(managers, kubernetes.objects().list(longhornRef(u"InstanceManager"_s), stop));
+    for (const QJsonObject &manager : std::as_const(managers)) {
+        if (const auto trouble = troubleOfInstanceManager(manager, events)) {
+            troubles.append(*trouble);
+        }
+    }
+    if (step.kind != StepKind::AwaitReplicas && step.kind != StepKind::MoveReplicas) {
+        co_return troubles;
+    }
+    CASTELLO_CO_TRY(machines, kubernetes.kubernetesNodes(stop));
+    for (const KubernetesNode &machine : std::as_const(machines)) {
+        if (machine.isUnschedulable && machine.name != step.subject) {
+            troubles.prepend({machine.name,
+                u"SchedulingDisabled"_s,
+                Text::tr("Longhorn builds no replica on a cordoned node. Uncordon it; this wait "
+                         "then continues")});
+        }
+    }
+    co_return troubles;
+}
+
 /// Talos retries a pull for 20 minutes and reports the errors only in its log. Source: Talos
 /// v1.13.9 internal/pkg/containers/image/image.go.
 Troubles ofPull(ClusterPointer cluster, Step step, std::stop_token stop)
@@ -150,6 +198,15 @@ decltype(&ofMachine) layerBelow(StepKind kind)
     case StepKind::ConnectFlux:
     case StepKind::AwaitFlux:
         return ofFlux;
+    case StepKind::SyncManifests:
+        return ofSystemPods;
+    case StepKind::AwaitBackupTarget:
+    case StepKind::RestoreVolume:
+    case StepKind::BackUpVolumes:
+    case StepKind::AwaitReplicas:
+    case StepKind::MoveReplicas:
+    case StepKind::ResetLonghornNode:
+        return ofLonghorn;
     case StepKind::PullInstaller:
     case StepKind::PullKubernetes:
         return ofPull;
@@ -164,14 +221,13 @@ Async<void> watchLayerBelow(
     ClusterPointer cluster, Step step, StepNotes *notes, std::stop_token stop)
 {
     const auto ask = layerBelow(step.kind);
-    for (auto pause = ask == ofPull ? kBetweenLooksBelow : kBeforeFirstLook; ask != nullptr;
+    for (auto pause = ask == ofPull || ask == ofLonghorn ? kBetweenLooksBelow : kBeforeFirstLook;
+        ask != nullptr;
         pause = kBetweenLooksBelow) {
         CASTELLO_CO_CHECK(cluster->clock->sleepFor(pause, stop));
         auto troubles = co_await ask(cluster, step, stop);
         if (troubles && !stop.stop_requested()) {
-            // What only waits for something else says least.
-            std::ranges::stable_partition(
-                *troubles, [](const Trouble &it) { return !it.words.startsWith(u"Waiting for"); });
+            sortBySpecificity(*troubles);
             notes->explain(*troubles);
         }
     }

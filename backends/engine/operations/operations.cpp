@@ -138,7 +138,8 @@ Result<Prepared> prepareCordon(const ObservedCastle &seen, const Operation &oper
             {cordon,
                 Text::tr("Evict the node's pods, as their disruption budgets allow; pods without a "
                          "controller stay")},
-            consequencesForWorkloads(seen, {name}) << stays};
+            consequencesForWorkloads(seen, {name}) + consequencesForVolumes(seen, {name})
+                + QStringList {stays}};
     }
     return prepared;
 }
