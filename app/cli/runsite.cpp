@@ -52,6 +52,12 @@ void reportFailures(const RunOutcome &outcome, const PlannedWorld &planned, cons
                     .arg(diagnosis->cause, diagnosis->remedy.toString()));
         }
     }
+    if (outcome.wasCancelled && plan.purpose == Plan::Purpose::Destroy) {
+        console.note(Remedy(Text::tr("To keep the cluster and start its applications again, run"),
+            planned.cluster->suggest(Suggestion::Deploy))
+                .after(Text::tr("Stopped. Running the same command again destroys the cluster.")));
+        return;
+    }
     console.note(outcome.wasCancelled
             ? Text::tr(
                   "Stopped. Steps done: %1; remaining: %2. Run the same command again to resume.")

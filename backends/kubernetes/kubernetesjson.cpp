@@ -147,7 +147,7 @@ Result<QJsonObject> readKubernetesJson(const HttpResponse &response)
 
 Error explainKubernetesAnswer(const HttpResponse &response, bool isRead, const QString &server)
 {
-    const ErrorCode code = codeOf(response.status, isRead);
+
     QString detail = QJsonDocument::fromJson(response.body)["message"_L1].toString();
     if (detail.isEmpty()) {
         detail = QString::fromUtf8(response.body.left(1000)).trimmed();
@@ -155,6 +155,10 @@ Error explainKubernetesAnswer(const HttpResponse &response, bool isRead, const Q
     if (detail.isEmpty()) {
         detail = u"HTTP %1 %2"_s.arg(response.status).arg(response.reason);
     }
+    // An admission webhook that is away has let nothing through, so the request can be repeated.
+    const ErrorCode code = response.status == 500 && detail.contains(u"failed calling webhook")
+        ? ErrorCode::Unreachable
+        : codeOf(response.status, isRead);
     return {code, messageOf(code, server), detail, {}};
 }
 

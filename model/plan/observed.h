@@ -169,6 +169,7 @@ struct ObservedMachine
     QStringList changedSettings {}; ///< keys in which they differ, as far as the machine tells
     std::optional<IpAddress> address {}; ///< where it answered
     bool isCordonedByUs = false; ///< by a run that did not get to take it back
+    bool isCordoned = false; ///< by anybody
     /// Of a control plane while nobody lists members: whether its disk has data of an etcd; nothing
     /// = not known.
     std::optional<bool> hasEtcdData {};

@@ -123,16 +123,16 @@ QString title(const Step &step)
 QString toString(VolumeChange::Fate fate)
 {
     constexpr std::array kNames {
-        "backed-up", "restored", "left-at-backup", "lost", "left-behind", "replaced"};
+        "backed-up", "restored", "left-at-backup", "lost", "left-behind", "replaced", "saved"};
     return QString::fromLatin1(kNames.at(size_t(fate)));
 }
 
 Action actionOf(VolumeChange::Fate fate)
 {
     using enum VolumeChange::Fate;
-    return fate == Restored                      ? Action::Create
-        : fate == BackedUp || fate == LeftBehind ? Action::Update
-                                                 : Action::Delete;
+    return fate == Restored                                       ? Action::Create
+        : fate == BackedUp || fate == LeftBehind || fate == Saved ? Action::Update
+                                                                  : Action::Delete;
 }
 
 QString toText(const VolumeChange &change)
@@ -157,6 +157,8 @@ QString toText(const VolumeChange &change)
     case VolumeChange::Fate::LeftAtBackup:
         return Text::tr("%1, the volume was last backed up %2; data written since then is lost")
             .arg(size, time);
+    case VolumeChange::Fate::Saved:
+        return Text::tr("%1, the volume's final backup was made %2").arg(size, time);
     case VolumeChange::Fate::LeftBehind:
     case VolumeChange::Fate::Replaced:
         return Text::tr(

@@ -80,6 +80,7 @@ struct VolumeChange
         Lost,
         LeftBehind, ///< it keeps its data, and no application uses it any more
         Replaced, ///< the same while another volume starts empty, as after a rename
+        Saved, ///< an earlier run of this destroy has made its final backup
     };
     QString name; ///< its claim, if it has one
     qint64 bytes = 0;

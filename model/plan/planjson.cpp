@@ -291,8 +291,8 @@ VolumeChange readVolume(const QJsonValue &value, QString &fault)
     Reader reader(value, fault);
     const VolumeChange change {reader.text(u"name"_s),
         reader.number(u"bytes"_s),
-        reader.oneOf(
-            u"fate"_s, std::array {BackedUp, Restored, LeftAtBackup, Lost, LeftBehind, Replaced}),
+        reader.oneOf(u"fate"_s,
+            std::array {BackedUp, Restored, LeftAtBackup, Lost, LeftBehind, Replaced, Saved}),
         QDateTime::fromString(reader.text(u"backedUpAt"_s), Qt::ISODate)};
     reader.finish();
     return change;

@@ -192,6 +192,7 @@ Result<Plan> planDeploy(const Castle &castle, const ObservedWorld &world)
     addVersionNotes(draft);
     addReadinessNotes(draft);
     addLossNotes(draft);
+    addReplicaNotes(draft);
     addGitOpsNotes(draft);
     draft.sortSteps();
     if (auto checked = checkPlan(draft.plan); !checked) {

@@ -100,6 +100,8 @@ QString dataSentence(const Plan &plan)
                              : QString(),
             count(Restored) > 0 ? Text::tr("%n volume(s) to restore", nullptr, count(Restored))
                                 : QString(),
+            count(Saved) > 0 ? Text::tr("%n volume(s) with a final backup", nullptr, count(Saved))
+                             : QString(),
             count(LeftAtBackup) > 0
                 ? Text::tr("%n volume(s) with only an older backup", nullptr, count(LeftAtBackup))
                 : QString(),

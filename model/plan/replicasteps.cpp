@@ -248,6 +248,46 @@ void addReplicaWait(const PlanDraft &draft, StepChain &chain, const Machine &mac
     }
 }
 
+void addReplicaNotes(PlanDraft &draft)
+{
+    const QList<ReplicatedVolume> &volumes = draft.world.replicas.volumes;
+    if (volumes.isEmpty()) {
+        return;
+    }
+    const bool mayRebuild
+        = std::ranges::contains(draft.plan.steps, StepKind::MoveReplicas, &Step::kind)
+        || std::ranges::contains(draft.plan.steps, StepKind::AwaitReplicas, &Step::kind);
+    QSet<QString> restarted;
+    for (const Step &step : std::as_const(draft.plan.steps)) {
+        if (step.kind == StepKind::ShutDownVm || step.kind == StepKind::UpgradeTalos) {
+            restarted.insert(step.subject);
+        }
+    }
+    for (const Machine &machine : std::as_const(draft.wanted)) {
+        const ObservedMachine seen = draft.world.machines.value(machine.id);
+        if (mayRebuild && seen.isCordoned && !seen.isCordonedByUs
+            && isStorageMachine(draft.castle, machine)) {
+            draft.plan.notes.append({Text::tr("%1 is cordoned, so Longhorn builds no replica "
+                                              "there, and the deploy may wait for that")
+                                         .arg(machine.name),
+                {Text::tr("Uncordon the node"),
+                    SuggestedCommand {Suggestion::Uncordon, draft.world.scope, {machine.name}}}});
+        }
+        QStringList single;
+        for (const ReplicatedVolume &volume : volumes) {
+            if (volume.wantedReplicas == 1 && volume.holders() == QStringList {machine.name}) {
+                single.append(volume.name);
+            }
+        }
+        if (!single.isEmpty() && restarted.contains(machine.name) && !draft.isRemade(machine.id)) {
+            draft.plan.notes.append(
+                Text::tr("these volumes have their only replica on %1, and are unavailable while "
+                         "it restarts: %2. Stop their pods on other machines first")
+                    .arg(machine.name, single.join(u", ")));
+        }
+    }
+}
+
 void addReplicaCleanup(PlanDraft &draft)
 {
     addLonghornNodeResets(draft);

@@ -24,4 +24,8 @@ void addReplicaWait(const PlanDraft &draft, StepChain &chain, const Machine &mac
 /// lose their last replica. Call it after addChanges.
 void addReplicaCleanup(PlanDraft &draft);
 
+/// Names the cordoned machines that a rebuild would wait for, and the volumes that a restart cuts
+/// off. Comes after all steps.
+void addReplicaNotes(PlanDraft &draft);
+
 } // namespace castello

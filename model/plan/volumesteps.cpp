@@ -227,8 +227,10 @@ QList<StepId> addLastBackup(PlanDraft &draft, const QList<StepId> &after)
     }
     for (const KeptVolume &volume : isSeen ? seen.awaited() : seen.list.volumes) {
         if (!std::ranges::contains(draft.plan.volumes, volume.claim, &VolumeChange::name)) {
-            draft.plan.volumes.append(
-                {volume.claim, volume.bytes, VolumeFate::LeftAtBackup, volume.backedUpAt});
+            draft.plan.volumes.append({volume.claim,
+                volume.bytes,
+                isDone ? VolumeFate::Saved : VolumeFate::LeftAtBackup,
+                volume.backedUpAt});
         }
     }
     if (!backsUp) {

@@ -118,7 +118,7 @@ Impact dataImpact(const Plan &plan, const ImpactBasis &basis)
             Text::tr("The data stays in these volumes, which no application uses afterwards: %1.")
                 .arg(someOf(replaced))};
     }
-    if (machines > 0 && !basis.areVolumesKnown) {
+    if (machines > 0 && !basis.areVolumesKnown && plan.volumesWith(Saved).isEmpty()) {
         return {Topic::DataLoss,
             Level::Unknown,
             Text::tr("Unknown", "impact"),
@@ -151,7 +151,11 @@ Impact dataImpact(const Plan &plan, const ImpactBasis &basis)
         Level::Caution,
         disks,
         saved > 0 ? Text::tr("%n volume(s) are backed up first.", nullptr, saved)
-                  : Text::tr("Data that is stored only on these disks is lost.")};
+            : !plan.volumesWith(Saved).isEmpty()
+            ? Text::tr("The final backup of the volumes exists.")
+            : hasStep(plan, StepKind::MoveReplicas)
+            ? Text::tr("Longhorn's volumes keep their data. Other data on these disks is lost.")
+            : Text::tr("Data that is stored only on these disks is lost.")};
 }
 
 /// Precondition: the castle is deployed to a cloud.

@@ -285,7 +285,7 @@ PlanRow volumeRow(const VolumeChange &volume)
     const Action action = actionOf(volume.fate);
     const QString word = volume.fate == Restored ? Text::tr("restore", "action of a plan")
         : volume.fate == BackedUp                ? Text::tr("back up", "action of a plan")
-        : volume.fate == LeftBehind || volume.fate == Replaced
+        : volume.fate == LeftBehind || volume.fate == Replaced || volume.fate == Saved
         ? Text::tr("leave", "action of a plan")
         : actionWord(action);
     return {PlanRow::Kind::Change,

@@ -129,6 +129,10 @@ void OperationCommands::followSubject()
     for (const Kind kind : {Kind::Cordon, Kind::Drain, Kind::Uncordon, Kind::OutOfService}) {
         need(kind, isMachine, tr("Select a machine first"));
     }
+    if (isMachine && m_workspace->live.isRunning()
+        && !m_job.isOn()) { // the run may be waiting for it
+        setObstacle(m_commands[Kind::Uncordon], {});
+    }
     for (const Kind kind : {Kind::Restore, Kind::AttachVolume}) {
         need(kind,
             m_workspace->session.castle().components.longhorn.has_value(),

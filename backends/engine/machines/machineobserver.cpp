@@ -124,6 +124,7 @@ Async<void> observeKubernetes(ClusterPointer cluster, ObservedWorld *world, std:
         }
         it->isKubernetesNode = true;
         it->isCordonedByUs = found.isCordonedByUs;
+        it->isCordoned = found.isUnschedulable;
         it->kubernetesVersion = found.kubeletVersion;
         it->lastTalosVersion = found.osImage.section(u'(', 1).section(u')', 0, 0);
         it->upgrade = UpgradeMark::parse(found.upgradeMark);

@@ -347,6 +347,14 @@ Async<void> runForVolume(VolumeAccess access, LivingVolume volume, Operation ope
 Async<void> runChange(Prepared prepared, Operation operation, Say say, std::stop_token stop)
 {
     const ClusterPointer cluster = prepared.lookout->cluster;
+    // A deploy relies on its own cordons, so only the user's may be taken back while one runs.
+    const KubernetesNode target
+        = toKubernetesNode(prepared.lookout->seen.kubernetesNode(operation.target));
+    if (operation.kind == Kind::Uncordon && target.isCordonedByUs) {
+        if (const auto journal = takeJournal(*cluster->site); !journal) {
+            co_return std::unexpected(journal.error());
+        }
+    }
     if (const auto lease = othersLease(*cluster, cluster->world.vms)) {
         co_return refuse(*lease);
     }

@@ -67,6 +67,11 @@ public:
 protected:
     [[nodiscard]] Async<void> propose() override;
     [[nodiscard]] Result<void> requireAllowed() const override;
+    /// A deploy may be waiting for the node to be uncordoned.
+    [[nodiscard]] bool needsLock() const override
+    {
+        return m_operation.kind != Operation::Kind::Uncordon;
+    }
     void markConfirmed() override { m_confirmed = told; }
     [[nodiscard]] Async<bool> run() override;
 

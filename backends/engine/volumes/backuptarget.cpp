@@ -36,8 +36,8 @@ Async<void> refuseDrainedMachines(VolumeAccess access)
         if (const KubernetesNode machine = toKubernetesNode(object);
             machine.isReady && machine.isUnschedulable) {
             co_return failureWithRemedy(ErrorCode::Conflict,
-                Text::tr("%1 is drained, and Longhorn can neither back up nor restore until the "
-                         "node is uncordoned")
+                Text::tr("%1 is drained, so Longhorn may not read its backup target until the node "
+                         "is uncordoned")
                     .arg(name),
                 {Text::tr("Uncordon the node"),
                     access.cluster->suggest(Suggestion::Uncordon, {name})});

@@ -88,7 +88,7 @@ Async<LastBackup> backUpAll(VolumeAccess access, QStringList runningPods)
 {
     CASTELLO_CO_TRY(before, lookAtVolumes(access));
     const QList<LivingVolume> due = volumesWithData(before);
-    CASTELLO_CO_TRY(backups, backUpEach(access, due));
+    CASTELLO_CO_TRY(backups, backUpAllOrStop(access, due));
     CASTELLO_CO_TRY(pods, podsUsing(access, claimsOf(due)));
     CASTELLO_CO_TRY(seen, lookAtVolumes(access));
 
@@ -99,6 +99,9 @@ Async<LastBackup> backUpAll(VolumeAccess access, QStringList runningPods)
         if (which < due.size() && backups.at(which)) {
             volume.backup = backups.at(which)->name;
             volume.backedUpAt = backups.at(which)->time;
+        } else if (which < due.size() && backups.at(which).error().code == ErrorCode::Cancelled) {
+            failures << volume.name() + u": "_s
+                    + Text::tr("its backup was stopped after the failure of another volume");
         } else if (volume.hasData) {
             failures << volume.name() + u": "_s
                     + (which < due.size()

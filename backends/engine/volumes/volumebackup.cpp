@@ -10,6 +10,7 @@
 #include "model/generate/flux/backupcomponents.h"
 
 #include <QJsonDocument>
+#include <QRegularExpression>
 
 namespace castello {
 
@@ -66,6 +67,37 @@ QJsonObject backupOf(const Castle &castle, const LivingVolume &volume, const QSt
                 {u"labels"_s, labels}}}};
 }
 
+/// Castello's snapshots belong to no recurring job, so Longhorn never prunes them. The newest one
+/// stays, because the next incremental backup is compared with it. This is only tidying, and cannot
+/// fail a backup. Source: longhorn-manager 1.12.1, app/recurringjob/volume.go.
+Async<void> deleteEarlierSnapshots(VolumeAccess access, QString volume, QString newest)
+{
+    static const QRegularExpression ownName(uR"(\Abackup-[0-9a-f]{16}\z)"_s);
+    const auto snapshots = co_await access.objects.list(longhornRef(u"Snapshot"_s), access.stop);
+    for (const QJsonObject &snapshot : snapshots.value_or(QList<QJsonObject>())) {
+        const QString name = refOf(snapshot).name;
+        if (snapshot[u"spec"][u"volume"] == volume && name != newest
+            && ownName.match(name).hasMatch()
+            && !snapshot[u"spec"][u"labels"][u"RecurringJob"].isString()) {
+            co_await access.objects.remove(longhornRef(u"Snapshot"_s, name), access.stop);
+        }
+    }
+    co_return {};
+}
+
+/// A backup has no state until Longhorn has attached its volume.
+Async<QString> describeBackup(VolumeAccess access, LivingVolume volume, QJsonValue status)
+{
+    if (!status[u"state"].toString().isEmpty()) {
+        co_return Text::tr("waiting for the backup of %1: %2%")
+            .arg(volume.name())
+            .arg(status[u"progress"].toInt());
+    }
+    CASTELLO_CO_TRY(object, access.read(longhornRef(u"Volume"_s, volume.volume)));
+    co_return Text::tr("waiting for the backup of %1 to start; the volume is %2")
+        .arg(volume.name(), object.value(u"status")[u"state"].toString(u"unknown"_s));
+}
+
 Async<VolumeBackup> backUpOnce(VolumeAccess access, LivingVolume volume)
 {
     const QString moment = QString::number(access.now().time_since_epoch().count());
@@ -80,10 +112,12 @@ Async<VolumeBackup> backUpOnce(VolumeAccess access, LivingVolume volume)
         CASTELLO_CO_TRY(object, access.read(which));
         const QJsonValue status = object.value(u"status");
         if (const auto backup = wholeBackup(object); backup && backup->volume == volume.volume) {
+            CASTELLO_CO_CHECK(deleteEarlierSnapshots(access, volume.volume, name));
             co_return *backup;
         }
         if (object.isEmpty() || status[u"state"] == "Error"_L1
             || status[u"state"] == "Unknown"_L1) {
+            co_await access.objects.remove(longhornRef(u"Snapshot"_s, name), access.stop);
             co_return failure(ErrorCode::Unexpected,
                 Text::tr("the backup failed; check that the backup target is running and has free "
                          "space"),
@@ -93,13 +127,20 @@ Async<VolumeBackup> backUpOnce(VolumeAccess access, LivingVolume volume)
             = std::exchange(progress, status[u"progress"].toInt()) == status[u"progress"].toInt()
             ? movedAt
             : access.now();
+        CASTELLO_CO_TRY(condition, describeBackup(access, volume, status));
+        if (access.now() - movedAt > kStallPatience && status[u"state"].toString().isEmpty()) {
+            co_return failureWithRemedy(ErrorCode::Timeout,
+                Text::tr("Timed out %1.").arg(condition),
+                {Text::tr("To see the cause of this error, run"),
+                    access.cluster->suggest(Suggestion::Health)});
+        }
         if (access.now() - movedAt > kStallPatience) {
             co_return failure(ErrorCode::Timeout,
                 Text::tr(
                     "the backup has been stuck at %1% for half an hour; check the backup target")
                     .arg(progress));
         }
-        access.say(Text::tr("waiting for the backup of %1: %2%").arg(volume.name()).arg(progress));
+        access.say(condition);
         CASTELLO_CO_CHECK(access.pause(attempt));
     }
 }
@@ -118,6 +159,15 @@ Async<VolumeBackup> backUp(VolumeAccess access, LivingVolume volume)
     co_return backup;
 }
 
+Async<VolumeBackup> backUpOrStop(VolumeAccess access, LivingVolume volume, std::stop_source others)
+{
+    auto backup = co_await backUp(access, volume);
+    if (!backup) {
+        others.request_stop();
+    }
+    co_return backup;
+}
+
 } // namespace
 
 Async<void> requireBackupTarget(VolumeAccess access, ObservedVolumes seen)
@@ -132,6 +182,18 @@ Async<QList<Result<VolumeBackup>>> backUpEach(VolumeAccess access, QList<LivingV
 {
     const std::function one
         = [access](LivingVolume volume) { return backUp(access, std::move(volume)); };
+    CASTELLO_CO_TRY(backups, inLanes<VolumeBackup, LivingVolume>(volumes, kBackupsAtOnce, one));
+    co_return QList<Result<VolumeBackup>>(backups.begin(), backups.end());
+}
+
+Async<QList<Result<VolumeBackup>>> backUpAllOrStop(VolumeAccess access, QList<LivingVolume> volumes)
+{
+    std::stop_source all;
+    const std::stop_callback passOn(access.stop, [&all] { all.request_stop(); });
+    access.stop = all.get_token();
+    const std::function one = [access, all](LivingVolume volume) {
+        return backUpOrStop(access, std::move(volume), all);
+    };
     CASTELLO_CO_TRY(backups, inLanes<VolumeBackup, LivingVolume>(volumes, kBackupsAtOnce, one));
     co_return QList<Result<VolumeBackup>>(backups.begin(), backups.end());
 }

@@ -15,4 +15,8 @@ namespace castello {
 [[nodiscard]] Async<QList<Result<VolumeBackup>>> backUpEach(
     VolumeAccess access, QList<LivingVolume> volumes);
 
+/// The same, but the first failure cancels the other backups.
+[[nodiscard]] Async<QList<Result<VolumeBackup>>> backUpAllOrStop(
+    VolumeAccess access, QList<LivingVolume> volumes);
+
 } // namespace castello

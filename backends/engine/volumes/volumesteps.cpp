@@ -111,7 +111,11 @@ Async<QString> backUpVolumes(ClusterPointer cluster, Step, StepNotes *context, s
         co_return Text::tr("%n volume(s) backed up, and listed in %1", nullptr, made->volumes)
             .arg(ownFile(cluster->castle, kVolumeListFile));
     }
-    const Deadline afterStop(*cluster->clock, 900ms, {});
+    // A cancel waits for this, because every application would stay down without it.
+    const Deadline afterStop(*cluster->clock, 1min, {});
+    if (stop.stop_requested()) {
+        context->report(Text::tr("uncordoning the nodes, so that the applications start again"));
+    }
     access.stop = stop.stop_requested() ? afterStop.token() : stop;
     bool isUncordoned = true;
     if (cluster->world.isKubernetesReachable) {

@@ -20,7 +20,7 @@ Async<Workflow::End> Workflow::perform(WorkflowView view, std::stop_token stop)
     m_view = std::move(view);
     m_stop = std::move(stop);
     const auto unlock = qScopeGuard([this] { m_journals.clear(); });
-    for (const SitePointer &site : std::as_const(m_sites)) {
+    for (const SitePointer &site : needsLock() ? m_sites : QList<SitePointer>()) {
         const auto journal = takeJournal(*site);
         if (!journal) {
             co_return std::unexpected(journal.error());

@@ -53,6 +53,8 @@ protected:
     /// Refuses a proposal that no confirmation can allow.
     [[nodiscard]] virtual Result<void> requireAllowed() const { return {}; }
     [[nodiscard]] virtual bool needsConfirmation() const { return true; }
+    /// False if it may run beside another run of the castle.
+    [[nodiscard]] virtual bool needsLock() const { return true; }
     virtual void markConfirmed() = 0;
     /// Called in the place of run() when the proposal is empty.
     [[nodiscard]] virtual Async<void> closeInterruptedRun() { co_return {}; }

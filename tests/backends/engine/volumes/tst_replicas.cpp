@@ -291,6 +291,7 @@ private Q_SLOTS:
         QCOMPARE(stage.holders().size(), 2);
         stage.castle.groups[1].memory = Mebibytes::fromGibibytes(10);
         QCOMPARE(deployFailure(stage), QString());
+        stage.pass(1min); // the replica of the last machine is rebuilt after the deploy
         QCOMPARE(stage.holders(), kThreeWorkers);
     }
 
