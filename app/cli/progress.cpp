@@ -5,6 +5,7 @@
 #include <QCoreApplication>
 #include <QJsonArray>
 #include <QJsonObject>
+#include <QRegularExpression>
 
 namespace castello::cli {
 
@@ -65,6 +66,13 @@ void Progress::handle(const RunEvent &event)
     }
     const bool hasEnded = event.state != StepState::Running;
     if (!hasEnded && m_shown.contains(event.step) && m_shown.value(event.step) == event.message) {
+        return;
+    }
+    // Each message is a line, so a transfer gets one for every ten per cent.
+    static const QRegularExpression lastDigit(uR"(\d(?= ?%))"_s);
+    if (!hasEnded && m_shown.contains(event.step) && event.message.contains(u'%')
+        && m_shown.value(event.step).remove(lastDigit)
+            == QString(event.message).remove(lastDigit)) {
         return;
     }
     m_shown.insert(event.step, event.message);

@@ -43,7 +43,14 @@ Async<QString> lastLogLine(MachineApiPointer talos, LogSource source, std::stop_
 Async<LogSource> pickContainer(
     MachineApiPointer talos, LogSource source, ContainerRun run, std::stop_token stop)
 {
-    const auto containers = co_await talos->containers(stop);
+    // Talos fails the whole list when a container is removed meanwhile, as in a crash loop.
+    constexpr int kAttempts = 3;
+    auto containers = co_await talos->containers(stop);
+    for (int attempt = 1;
+        attempt < kAttempts && !containers && containers.error().code == ErrorCode::NotFound;
+        ++attempt) {
+        containers = co_await talos->containers(stop);
+    }
     if (!containers && containers.error().code != ErrorCode::Unexpected) {
         co_return std::unexpected(containers.error());
     }

@@ -145,7 +145,8 @@ void addReadiness(PlanDraft &draft)
             stepId(StepKind::AwaitEtcdMember, machine.name)};
         if (machine.role == MachineRole::ControlPlane
             && (draft.has(stepId(StepKind::UpdateConfig, machine.name))
-                || draft.isRemade(machine.id))) {
+                || draft.isRemade(machine.id)
+                || (draft.world.isBootstrapped && !seen.isEtcdMember))) {
             after.append(
                 draft.add(machineStep(draft, StepKind::AwaitControlPlane, machine), after));
         }

@@ -225,6 +225,14 @@ Async<QString> awaitFlux(
     if (!missing.isEmpty()) {
         context->warn(missing);
     }
+    const auto applied = co_await objects.read(fluxKustomization(step.subject), stop);
+    if (applied && *applied && isSuspended(**applied)) {
+        context->warn(
+            Remedy(Text::tr("Resume Flux reconciliation"), cluster->suggest(Suggestion::FluxResume))
+                .after(Text::tr("%1 is suspended, so Flux does not apply its changes")
+                        .arg(step.subject)));
+        co_return Text::tr("the Kustomization is suspended");
+    }
     co_return Text::tr("the Kustomization is ready");
 }
 

@@ -85,6 +85,47 @@ Async<QString> findRollout(
     co_return QString();
 }
 
+/// When the rollout was first seen complete, and how often its containers had restarted by then.
+struct SteadyRollout
+{
+    std::optional<std::chrono::system_clock::time_point> since;
+    int restarts = 0;
+};
+
+/// Flannel has no readiness probe, so a pod that crashes is available for a moment after each
+/// start.
+Async<QString> findUnsteadyRollout(ClusterPointer cluster,
+    QList<QJsonObject> manifests,
+    SteadyRollout *steady,
+    std::stop_token stop)
+{
+    constexpr std::chrono::seconds kSteadyTime {30};
+    const KubernetesObjects objects = cluster->kubernetes()->objects();
+    CASTELLO_CO_TRY(rollout, findRollout(objects, manifests, stop));
+    if (!rollout.isEmpty()) {
+        steady->since.reset();
+        co_return rollout;
+    }
+    const KubernetesRef anyPod {u"v1"_s, u"Pod"_s, u"kube-system"_s};
+    CASTELLO_CO_TRY(pods, objects.list(anyPod, stop));
+    int restarts = 0;
+    for (const QJsonObject &pod : std::as_const(pods)) {
+        const auto ownsIt = [&pod](const QJsonObject &it) {
+            return refOf(pod).name.startsWith(refOf(it).name + u'-');
+        };
+        for (const QJsonValue container : pod[u"status"][u"containerStatuses"].toArray()) {
+            restarts
+                += std::ranges::any_of(manifests, ownsIt) ? container[u"restartCount"].toInt() : 0;
+        }
+    }
+    if (std::exchange(steady->restarts, restarts) != restarts || !steady->since) {
+        steady->since = cluster->clock->now();
+    }
+    co_return cluster->clock->now() - *steady->since >= kSteadyTime
+        ? QString()
+        : Text::tr("waiting for the pod network, kube-proxy and CoreDNS to run without restarts");
+}
+
 /// Under Talos's own names, so that talosctl goes on with the same objects. Nothing is pruned.
 Async<void> applyManifests(ClusterPointer cluster,
     KubernetesObjects objects,
@@ -187,7 +228,9 @@ Async<QString> syncManifests(
     };
     CASTELLO_CO_TRY(manifests, persist<QList<QJsonObject>>(cluster, ask, stop));
     CASTELLO_CO_CHECK(applyManifests(cluster, objects, manifests, stop));
-    const LookForObstacle look = [=] { return findRollout(objects, manifests, stop); };
+    SteadyRollout steady;
+    const LookForObstacle look
+        = [=, &steady] { return findUnsteadyRollout(cluster, manifests, &steady, stop); };
     CASTELLO_CO_CHECK(
         awaitNoObstacle(cluster, look, kRolloutPatience, stuckRollout(*cluster), context, stop));
     if (step.version.isEmpty()) {

@@ -76,6 +76,18 @@ class TestControlPlanes : public QObject
 {
     Q_OBJECT
 private Q_SLOTS:
+    void aNewControlPlaneIsReadyOnlyWithItsApiServer()
+    {
+        Castle castle = smallCastle();
+        CastleStage stage(castle);
+        QCOMPARE(deployFailure(stage), QString());
+        stage.castle.groups.first().count = 3;
+        stage.universe.guests.troubles = {{u"controlplane-3"_s,
+            u"kube-apiserver"_s,
+            u"CrashLoopBackOff"_s,
+            u"exec format error"_s}};
+        CASTELLO_SAYS(deployFailure(stage), u"the control plane on controlplane-3 is not stable");
+    }
     void aBadPatchStopsAtTheFirstControlPlane()
     {
         LivingStage stage(plainCastle(3));
