@@ -39,12 +39,23 @@ bool mayHaveData(const Cluster &cluster, const Machine &machine)
     return claim && !claim->configDigest.isEmpty();
 }
 
+/// Until etcd runs, Talos holds a request for its members until the deadline, which is 15 seconds.
+Async<QList<EtcdMember>> membersIfRunning(MachineApiPointer talos, std::stop_token stop)
+{
+    CASTELLO_CO_TRY(services, talos->services(stop));
+    const auto etcd = std::ranges::find(services, QStringLiteral("etcd"), &TalosService::id);
+    if (etcd != services.end() && etcd->state != u"Running") {
+        co_return failure(ErrorCode::Unreachable, {});
+    }
+    co_return co_await talos->etcdMembers(stop);
+}
+
 Async<EtcdKnowledge> askAboutEtcd(ClusterPointer cluster, std::stop_token stop)
 {
     EtcdKnowledge knowledge;
     for (const Machine &machine : cluster->controlPlanes()) {
         const MachineApiPointer talos = cluster->runningTalos(machine);
-        const auto members = co_await talos->etcdMembers(stop);
+        const auto members = co_await membersIfRunning(talos, stop);
         if (members && !members->isEmpty()) {
             knowledge.hasMembers = true;
             co_return knowledge;

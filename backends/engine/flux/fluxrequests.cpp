@@ -137,6 +137,25 @@ Async<std::optional<Error>> lostDependency(ClusterPointer cluster,
     co_return std::nullopt;
 }
 
+/// Whether Flux still holds it back although its dependencies are ready. It checks them again only
+/// every 30 seconds. Source: kustomize-controller 1.9, --requeue-dependency.
+Async<bool> isHeldNeedlessly(
+    KubernetesObjects objects, QJsonObject kustomization, QString revision, std::stop_token stop)
+{
+    if (conditionReason(kustomization, u"Ready"_s) != u"DependencyNotReady") {
+        co_return false;
+    }
+    for (const auto dependency : kustomization["spec"_L1]["dependsOn"_L1].toArray()) {
+        KubernetesRef needed = fluxKustomization(dependency["name"_L1].toString());
+        needed.space = dependency["namespace"_L1].toString(needed.space);
+        CASTELLO_CO_TRY(found, objects.read(needed, stop));
+        if (!found || !stateOf(*found, revision).isReady) {
+            co_return false;
+        }
+    }
+    co_return true;
+}
+
 /// A version that is newer than the stored index stalls its release until the index is read again.
 /// Source: source-controller 1.9, helmchart_controller.go.
 Async<void> refreshChartIndexes(
@@ -249,6 +268,7 @@ Async<QString> awaitPart(
     ClusterPointer cluster, KubernetesObjects objects, QString name, Say say, std::stop_token stop)
 {
     const QList<FluxPart> ours = fluxParts(cluster->castle).value_or(QList<FluxPart>());
+    bool hasAsked = false;
     for (int attempt = 0;; ++attempt) {
         const auto source = co_await objects.read(fluxSource(), stop);
         const auto part = co_await objects.read(fluxKustomization(name), stop);
@@ -271,6 +291,13 @@ Async<QString> awaitPart(
             const auto held = co_await lostDependency(cluster, objects, **part, ours, stop);
             if (held && *held) {
                 co_return std::unexpected(**held);
+            }
+            if (!hasAsked) {
+                hasAsked
+                    = (co_await isHeldNeedlessly(objects, **part, revision, stop)).value_or(false);
+                if (hasAsked) {
+                    CASTELLO_CO_CHECK(requestLook(cluster, objects, fluxKustomization(name), stop));
+                }
             }
             const QString words = conditionMessage(**part, u"Ready"_s);
             say(words.isEmpty() ? Text::tr("waiting for Flux to start reconciling") : words);

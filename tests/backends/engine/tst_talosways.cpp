@@ -27,6 +27,19 @@ class TestTalosWays : public QObject
 {
     Q_OBJECT
 private Q_SLOTS:
+    void theBootstrapDoesNotAskAStoppedEtcd()
+    {
+        CastleStage stage(smallCastle());
+        QStringList calls;
+        stage.arrived = [&](const QString &call) {
+            if (stage.runningSteps.values().contains(StepKind::Bootstrap)) {
+                calls << call.section(u' ', 1);
+            }
+        };
+        QCOMPARE(deployFailure(stage), QString());
+        QVERIFY(calls.contains(u"Bootstrap"_s));
+        QVERIFY(!calls.first(calls.indexOf(u"Bootstrap"_s)).contains(u"EtcdMemberList"_s));
+    }
     void aFailedInstallationIsHealed()
     {
         CastleStage stage(smallCastle());

@@ -72,6 +72,16 @@ private Q_SLOTS:
             u"instance-manager [OutOfcpu]");
     }
 
+    void fluxDoesNotWaitForItsDependencyRetry()
+    {
+        DataStage stage(1);
+        stage.castle.apps[u"page"_s].image = u"ghcr.io/tazlab/page:2"_s;
+        stage.castle.components.longhorn->replicas = 2;
+        const StageOutcome outcome = stage.run(Plan::Purpose::Deploy).value().value();
+        QVERIFY(outcome.isComplete());
+        QVERIFY(outcome.times.value(u"await-flux/apps"_s, 1h) < 10s);
+    }
+
     void aDrainNamesTheVolumesThatLoseAReplica()
     {
         DataStage stage(1, DataStage::dataCastle(2));
