@@ -11,17 +11,25 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
+/// The wording of libgit2's HTTP transport. A bare number may be part of a host name, a port or a
+/// commit ID. Source: libgit2 1.9, transports/http.c.
+bool hasHttpStatus(const QString &words, QLatin1StringView status)
+{
+    return words.contains(u"status code: "_s + status);
+}
+
 /// Servers tell a repository that is not there, or that one may not see, in words only.
 bool isMissing(int code, const QString &words)
 {
     return code == GIT_ENOTFOUND || words.contains("not found"_L1, Qt::CaseInsensitive)
-        || words.contains("404"_L1) || words.contains("does not appear to be a git repository"_L1);
+        || hasHttpStatus(words, "404"_L1)
+        || words.contains("does not appear to be a git repository"_L1);
 }
 
 /// Not every refusal comes with a code: a token that may only read, a key that may not push.
 bool isRefused(int code, const QString &words)
 {
-    return code == GIT_EAUTH || words.contains("403"_L1)
+    return code == GIT_EAUTH || hasHttpStatus(words, "403"_L1)
         || words.contains("denied"_L1, Qt::CaseInsensitive)
         || words.contains("authenticat"_L1, Qt::CaseInsensitive);
 }

@@ -60,15 +60,9 @@ QByteArray knownHostLines(const QByteArray &file, const QString &url)
 
 QByteArray knownHostLines(const QString &url)
 {
-    QByteArray found;
-    for (const QString &path :
-        {QDir::home().filePath(u".ssh/known_hosts"_s), u"/etc/ssh/ssh_known_hosts"_s}) {
-        QFile file(path);
-        if (file.open(QIODevice::ReadOnly)) {
-            found += knownHostLines(file.readAll(), url);
-        }
-    }
-    return found;
+    // libgit2 reads no other file. Source: libgit2 1.9, transports/ssh_libssh2.c.
+    QFile file(QDir::home().filePath(u".ssh/known_hosts"_s));
+    return file.open(QIODevice::ReadOnly) ? knownHostLines(file.readAll(), url) : QByteArray();
 }
 
 QString sshFingerprint(const QByteArray &key)
