@@ -77,4 +77,4 @@ apps:
 
 gitops:
   infrastructure: {remote: ssh://git@github.com/you/blog-infra}
-  workloads: {remote: ssh://git@github.com/you/blog, branch: main, path: clusters/blog}
+  workloads: {remote: ssh://git@github.com/you/blog-k8s, branch: main, path: clusters/blog}

@@ -77,6 +77,11 @@ QJsonArray gaugesOf(
         }
     }
     addApplication(u"CoreDNS"_s, u"kube-system"_s, u"kube-dns"_s, 2);
+    const QString traefik = u"traefik"_s;
+    if (const QJsonObject *it
+        = cluster.objects.find({u"apps/v1"_s, u"Deployment"_s, traefik, traefik})) {
+        addApplication(u"Traefik"_s, traefik, traefik, (*it)[u"spec"][u"replicas"].toInt(1));
+    }
     const QString flux = u"flux-system"_s;
     const auto controllers = cluster.objects.list(u"apps/v1"_s, u"Deployment"_s, flux);
     if (!controllers.isEmpty()) {

@@ -88,6 +88,17 @@ QStringList reasonsOfChanges(const Castle &castle,
         Text::tr("Longhorn reserves 10 % of new disks instead of 30 %, and fills disks to 90 %"));
     tell(comes("offlineReplicaRebuilding"),
         Text::tr("Longhorn also rebuilds the replicas of detached volumes"));
+    tell(comes("concurrentAutomaticEngineUpgradePerNodeLimit"),
+        Text::tr("Longhorn upgrades the engines of existing volumes, one per machine at a time"));
+    tell(comes("restrictInternalTraffic"),
+        Text::tr(
+            "Longhorn's network policies are removed, because they block volumes with Cilium"));
+    tell(comes("nodeTaintsPolicy"),
+        Text::tr("Traefik's pods are restarted: Traefik now runs on two machines"));
+    tell(comes("initChownData"),
+        Text::tr("Grafana is restarted and gets a volume; export its saved dashboards first, "
+                 "because it loses them one last time"));
+    tell(comes("[skip ci]"), Text::tr("Flux's image updates no longer start CI workflows"));
     tell(comes(kCastleLabel.data()),
         Text::tr("new backups are labelled with the castle ID, so that a restore does not use the "
                  "backups of another castle"));

@@ -51,6 +51,8 @@ FluxComponent longhornComponent(const Castle &castle)
                 {u"nodeDrainPolicy"_s, u"block-if-contains-last-replica"_s},
                 // Otherwise a detached volume is never rebuilt, and blocks drains.
                 {u"offlineReplicaRebuilding"_s, true},
+                // With the default of 0, volumes keep their old engine after an upgrade.
+                {u"concurrentAutomaticEngineUpgradePerNodeLimit"_s, 1},
                 // Else whatever uninstalls the chart takes every volume along; a deploy that is to
                 // do so says it to Longhorn itself.
                 {u"deletingConfirmationFlag"_s, false},
@@ -62,6 +64,15 @@ FluxComponent longhornComponent(const Castle &castle)
                  u"storageMinimalAvailablePercentage"_s}) {
             values = *withYamlValue(values, {u"defaultSettings"_s, percentage}, 10);
         }
+    }
+    // Its policies do not admit the host's iSCSI connection, and Cilium enforces them.
+    // Source: longhorn/longhorn#13802.
+    if (castle.cluster.cni == Cni::Cilium && castle.versions.longhorn.endsWith(u"1.12.1")) {
+        values
+            = *withYamlValue(values, {u"networkPolicies"_s, u"restrictInternalTraffic"_s}, false);
+    }
+    if (castle.sources.isOffline) {
+        values = *withYamlValue(values, {u"defaultSettings"_s, u"upgradeChecker"_s}, false);
     }
     if (castle.components.backups) {
         values = withBackupTarget(values, *castle.components.backups);

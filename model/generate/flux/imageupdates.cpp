@@ -71,7 +71,11 @@ YamlValue automation(const Castle &castle)
                     {u"checkout"_s,
                         YamlValue::mapping(
                             {{u"ref"_s, YamlValue::mapping({{u"branch"_s, branch}})}})},
-                    {u"commit"_s, YamlValue::mapping({{u"author"_s, author}})},
+                    // Without the marker, a workflow in the same repository builds a new image for
+                    // each of these commits.
+                    {u"commit"_s,
+                        YamlValue::mapping({{u"author"_s, author},
+                            {u"messageTemplate"_s, u"Update images [skip ci]"_s}})},
                     {u"push"_s, YamlValue::mapping({{u"branch"_s, branch}})},
                 })},
             {u"update"_s,

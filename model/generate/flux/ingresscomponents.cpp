@@ -2,7 +2,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "model/generate/flux/ingresscomponents.h"
 
+#include "model/castle/machine.h"
 #include "model/generate/proxy.h"
+#include "model/generate/storagemachines.h"
 #include "model/providers/porting.h"
 #include "model/providers/talosplatform.h"
 #include "model/yaml/yamlpath.h"
@@ -92,10 +94,37 @@ YamlValue traefikService(const Castle &castle)
     return service;
 }
 
+/// Two replicas keep the sites up during a drain and, with zone labels, when a host fails.
+void spreadTraefik(const Castle &castle, YamlValue &values)
+{
+    const auto workers = std::ranges::count_if(machinesOf(castle),
+        [&castle](const Machine &machine) { return runsWorkloads(castle, machine.role); });
+    if (workers < 2) {
+        return;
+    }
+    values.insert(u"deployment"_s, YamlValue::mapping({{u"replicas"_s, 2}}));
+    values.insert(u"podDisruptionBudget"_s,
+        YamlValue::mapping({{u"enabled"_s, true}, {u"maxUnavailable"_s, 1}}));
+    const YamlValue pods = YamlValue::mapping({{u"app.kubernetes.io/name"_s, u"traefik"_s}});
+    values.insert(u"topologySpreadConstraints"_s,
+        YamlValue::sequence({YamlValue::mapping({
+            {u"maxSkew"_s, 1},
+            {u"topologyKey"_s,
+                castle.cluster.hasZoneLabels ? u"topology.kubernetes.io/zone"_s
+                                             : u"kubernetes.io/hostname"_s},
+            {u"whenUnsatisfiable"_s, u"DoNotSchedule"_s},
+            // Otherwise a cordoned or failed machine counts as a place for the second replica.
+            {u"nodeTaintsPolicy"_s, u"Honor"_s},
+            {u"labelSelector"_s, YamlValue::mapping({{u"matchLabels"_s, pods}})},
+            {u"matchLabelKeys"_s, YamlValue::sequence({u"pod-template-hash"_s})},
+        })}));
+}
+
 YamlValue traefikValues(const Castle &castle)
 {
     const bool isBehindTunnel = castle.components.traefik->isBehindTunnel;
     YamlValue values = YamlValue::mapping({{u"service"_s, traefikService(castle)}});
+    spreadTraefik(castle, values);
     if (hasProviderBalancer(castle)
         && !isBehindTunnel) { // which goes to any machine that runs workloads
         values = *withYamlValue(

@@ -78,6 +78,17 @@ FluxComponent monitoringComponent(const Castle &castle)
         grafana.insert(u"ingress"_s, grafanaIngress(has));
     }
     const YamlValue off = YamlValue::mapping({{u"enabled"_s, false}});
+    grafana = *withYamlValue(grafana, {u"sidecar"_s, u"datasources"_s, u"alertmanager"_s}, off);
+    if (has.longhorn) {
+        grafana.insert(
+            u"persistence"_s, YamlValue::mapping({{u"enabled"_s, true}, {u"size"_s, u"1Gi"_s}}));
+        grafana.insert(u"initChownData"_s, off); // fsGroup sets the owner
+        // The old pod must release the volume first. A server-side apply cannot change the type of
+        // an existing Deployment to Recreate, because its defaulted rollingUpdate stays.
+        grafana = *withYamlValue(grafana,
+            {u"deploymentStrategy"_s, u"rollingUpdate"_s},
+            YamlValue::mapping({{u"maxSurge"_s, 0}, {u"maxUnavailable"_s, 1}}));
+    }
     const YamlValue values = YamlValue::mapping({
         {u"prometheus"_s, YamlValue::mapping({{u"prometheusSpec"_s, prometheusSpec(has)}})},
         {u"grafana"_s, grafana},

@@ -96,6 +96,7 @@ void TestEarlierRelease::fluxGetsAlmostTheSame()
                 u"+interval: 1h"_s,
                 u"+createDefaultDiskLabeledNodes: true"_s,
                 u"+offlineReplicaRebuilding: true"_s,
+                u"+concurrentAutomaticEngineUpgradePerNodeLimit: 1"_s,
                 u"+deletingConfirmationFlag: false"_s,
                 u"+storageReservedPercentageForDefaultDisk: 10"_s,
                 u"+storageMinimalAvailablePercentage: 10"_s}},

@@ -7,6 +7,7 @@
 #include "model/plan/diagnosis.h"
 #include "model/providers/proxmox/proxmoxkind.h"
 #include "tests/backends/engine/castlestage.h"
+#include "tests/backends/engine/health/livingstage.h"
 #include "tests/support/castlebuilder.h"
 
 #include <QTest>
@@ -39,6 +40,7 @@ private Q_SLOTS:
     void init();
     void aHostRestarts();
     void aDrillThatEndedEarlyDoesNotEndTheNextOne();
+    void traefikSurvivesAPowerCut();
     void aHostIsLost();
     void aControlPlaneIsLost();
     void poolAndVmidsAreOthersByNow();
@@ -142,6 +144,24 @@ void TestIncidents::aDrillThatEndedEarlyDoesNotEndTheNextOne()
     QVERIFY(!isHostUp());
     universe.scheduler.advance(2min);
     QVERIFY(isHostUp());
+}
+
+void TestIncidents::traefikSurvivesAPowerCut()
+{
+    LivingStage stage;
+    QJsonArray vms;
+    for (const auto &[vmid, vm] : stage.universe.world.vms) {
+        vms << QString::number(vmid);
+    }
+    lab::loseHost(stage.universe.world, u"pve1"_s, {});
+    stage.universe.scheduler.advance(1min);
+    const QJsonArray gauges
+        = lab::vitalsOf(stage.universe, {{u"vms"_s, vms}}).value(u"gauges").toArray();
+    const auto traefik = std::ranges::find_if(
+        gauges, [](const QJsonValue &it) { return it[u"name"] == u"Traefik"_s; });
+    QVERIFY(traefik != gauges.end());
+    QCOMPARE(traefik->toObject().value(u"wanted").toInt(), 2);
+    QCOMPARE(traefik->toObject().value(u"up").toInt(), 1);
 }
 
 void TestIncidents::aHostIsLost()

@@ -76,7 +76,7 @@ void HelmController::uninstall(
         = !isLeft && chartOf(release) == u"longhorn" ? uninstallLonghorn(objects) : QString();
     if (refusal.isEmpty()) {
         if (!isLeft && chartOf(release) == u"traefik") {
-            removeTraefikService(objects);
+            removeTraefik(objects);
         }
         m_installs.remove(key);
         objects.letGo(key);
@@ -116,6 +116,9 @@ void HelmController::tick(ObjectStore &objects, Scheduler::Time now)
         if (install.generation != generation) {
             install = {
                 generation, Delayed(installTime(chart)), Delayed(kUninstallTime), install.isThere};
+            if (chart == u"traefik") {
+                keepTraefikDeployment(objects, release, now);
+            }
         }
         const bool isDone = install.done.update(
             hasSource(objects, release) && hasItsAddress(objects, release), now);

@@ -22,6 +22,11 @@ ObjectKey traefikService()
     return {u"v1"_s, u"Service"_s, u"traefik"_s, u"traefik"_s};
 }
 
+ObjectKey traefikDeployment()
+{
+    return {u"apps/v1"_s, u"Deployment"_s, u"traefik"_s, u"traefik"_s};
+}
+
 /// The one that it asks for, else the first of a pool of MetalLB or Cilium; empty without a pool.
 QString balancerAddress(const ObjectStore &objects, const QJsonValue &annotations)
 {
@@ -82,8 +87,20 @@ void keepTraefikService(ObjectStore &objects, const QJsonObject &release, Schedu
     objects.setStatus(traefikService(), status);
 }
 
-void removeTraefikService(ObjectStore &objects)
+void keepTraefikDeployment(ObjectStore &objects, const QJsonObject &release, Scheduler::Time now)
 {
+    const QJsonObject container {{u"name"_s, u"traefik"_s}, {u"image"_s, u"docker.io/traefik"_s}};
+    const QJsonObject spec {
+        {u"replicas"_s, release[u"spec"][u"values"][u"deployment"][u"replicas"].toInt(1)},
+        {u"template"_s,
+            QJsonObject {{u"spec"_s, QJsonObject {{u"containers"_s, QJsonArray {container}}}}}}};
+    (void)objects.apply(
+        objectOf(traefikDeployment(), {{u"spec"_s, spec}}), u"helm-controller"_s, true, now);
+}
+
+void removeTraefik(ObjectStore &objects)
+{
+    objects.remove(traefikDeployment());
     objects.remove(traefikService());
 }
 

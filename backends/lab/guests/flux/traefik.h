@@ -12,7 +12,9 @@ namespace castello::lab {
 /// The Service of a release that is installed. A load balancer's address comes once there is a
 /// pool.
 void keepTraefikService(ObjectStore &objects, const QJsonObject &release, Scheduler::Time now);
-void removeTraefikService(ObjectStore &objects);
+/// Applies the Deployment with as many replicas as the release's values ask for.
+void keepTraefikDeployment(ObjectStore &objects, const QJsonObject &release, Scheduler::Time now);
+void removeTraefik(ObjectStore &objects);
 
 /// Where its entry point `websecure` is reached from outside the cluster.
 struct TraefikPorts

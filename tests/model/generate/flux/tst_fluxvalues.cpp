@@ -165,6 +165,46 @@ private Q_SLOTS:
         QVERIFY(hasOtherRenovateFile({u".renovaterc.json5"_s}));
         QVERIFY(hasOtherRenovateFile({u".github/renovate.json5"_s}));
     }
+
+    void spreadsTraefikOverHosts()
+    {
+        m_castle.cluster.hasZoneLabels = true;
+        QCOMPARE(release(u"traefik", u"values.deployment.replicas"_s), u"2"_s);
+        QCOMPARE(release(u"traefik", u"values.podDisruptionBudget.maxUnavailable"_s), u"1"_s);
+        QCOMPARE(release(u"traefik", u"values.topologySpreadConstraints.0.topologyKey"_s),
+            u"topology.kubernetes.io/zone"_s);
+        m_castle = test::CastleBuilder().workers(1).allComponents().castle();
+        QCOMPARE(release(u"traefik", u"values.deployment"_s), u"-"_s);
+    }
+
+    void keepsGrafanasDataOnLonghorn()
+    {
+        const QString path = u"values.grafana.persistence.enabled"_s;
+        QCOMPARE(release(u"kube-prometheus-stack", path), u"true"_s);
+        m_castle.components.longhorn.reset();
+        m_castle.components.backups.reset();
+        QCOMPARE(release(u"kube-prometheus-stack", path), u"-"_s);
+    }
+
+    void dropsLonghornsPoliciesOnlyWithCilium()
+    {
+        const QString path = u"values.networkPolicies.restrictInternalTraffic"_s;
+        m_castle.versions.longhorn = u"1.12.1"_s;
+        m_castle.cluster.cni = Cni::Flannel;
+        QCOMPARE(release(u"longhorn", path), u"-"_s);
+        m_castle.cluster.cni = Cni::Cilium;
+        m_castle.versions.cilium = u"1.19.0"_s;
+        QCOMPARE(release(u"longhorn", path), u"false"_s);
+    }
+
+    void imageUpdatesDoNotStartWorkflows()
+    {
+        m_castle.apps[u"blog"_s].image = u"ghcr.io/you/blog"_s;
+        m_castle.apps[u"blog"_s].follow = u"main"_s;
+        QVERIFY(specOf(
+            m_castle, u"ImageUpdateAutomation", m_castle.name, u"git.commit.messageTemplate"_s)
+                .contains(u"[skip ci]"));
+    }
 };
 
 QTEST_GUILESS_MAIN(TestFluxValues)

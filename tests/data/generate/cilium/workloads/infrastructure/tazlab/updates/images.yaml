@@ -43,6 +43,7 @@ spec:
       author:
         name: Flux
         email: flux@tazlab.invalid
+      messageTemplate: Update images [skip ci]
     push:
       branch: main
   update:

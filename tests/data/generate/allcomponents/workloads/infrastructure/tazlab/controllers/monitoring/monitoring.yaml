@@ -85,6 +85,19 @@ spec:
           - secretName: grafana-tls
             hosts:
               - grafana.example.org
+      sidecar:
+        datasources:
+          alertmanager:
+            enabled: false
+      persistence:
+        enabled: true
+        size: 1Gi
+      initChownData:
+        enabled: false
+      deploymentStrategy:
+        rollingUpdate:
+          maxSurge: 0
+          maxUnavailable: 1
     alertmanager:
       enabled: false
     kubeControllerManager:

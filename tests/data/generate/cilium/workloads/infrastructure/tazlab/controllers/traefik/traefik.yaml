@@ -53,6 +53,21 @@ spec:
         externalTrafficPolicy: Cluster
       annotations:
         lbipam.cilium.io/ips: "192.168.1.240"
+    deployment:
+      replicas: 2
+    podDisruptionBudget:
+      enabled: true
+      maxUnavailable: 1
+    topologySpreadConstraints:
+      - maxSkew: 1
+        topologyKey: kubernetes.io/hostname
+        whenUnsatisfiable: DoNotSchedule
+        nodeTaintsPolicy: Honor
+        labelSelector:
+          matchLabels:
+            app.kubernetes.io/name: traefik
+        matchLabelKeys:
+          - pod-template-hash
     ports:
       web:
         transport:
