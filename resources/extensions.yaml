@@ -4,16 +4,17 @@
 # Official Talos system extensions, without the prefix siderolabs/. Validation uses this list; the
 # preflight asks the Image Factory. Source: the catalogue, module lists and service definitions of
 # siderolabs/extensions. `charts` are storage drivers that usually need the extension.
+# With `needsConfig`, the service has the dependency `configuration: true`.
 amazon-ena: {}
 amd-ucode: {}
 amdgpu: {modules: [amdgpu]}
 binfmt-misc: {modules: [binfmt_misc]}
-bird2: {services: [bird2]}
+bird2: {services: [bird2], needsConfig: true}
 bnx2-bnx2x: {}
 btrfs: {modules: [btrfs]}
 chelsio-drivers: {}
 chelsio-firmware: {}
-cloudflared: {services: [cloudflared]}
+cloudflared: {services: [cloudflared], needsConfig: true}
 crun: {}
 ctr: {}
 drbd: {modules: [drbd, drbd_transport_tcp], charts: [piraeus, linstor-cluster]}
@@ -37,21 +38,21 @@ iscsi-tools: {services: [iscsid], charts: [democratic-csi, synology-csi, csi-dri
 joydev: {}
 kata-containers: {}
 kata-containers-snp: {}
-lldpd: {services: [lldpd]}
+lldpd: {services: [lldpd], needsConfig: true}
 mdadm: {}
 mei: {}
 mellanox-mstflint: {}
 metal-agent: {}
-multipath-tools: {services: [multipathd]}
-nebula: {services: [nebula]}
-netbird: {services: [netbird]}
-newt: {services: [newt]}
+multipath-tools: {services: [multipathd], needsConfig: true}
+nebula: {services: [nebula], needsConfig: true}
+netbird: {services: [netbird], needsConfig: true}
+newt: {services: [newt], needsConfig: true}
 nfs-utils: {}
 nfsd: {modules: [nfsd]}
 nfsrahead: {}
 nonfree-kmod-nvidia-lts: {modules: [nvidia, nvidia_uvm, nvidia_drm, nvidia_modeset]}
 nonfree-kmod-nvidia-production: {modules: [nvidia, nvidia_uvm, nvidia_drm, nvidia_modeset]}
-nut-client: {services: [nut-client]}
+nut-client: {services: [nut-client], needsConfig: true}
 nvidia-container-toolkit-lts: {}
 nvidia-container-toolkit-production: {}
 nvidia-fabricmanager-lts: {}
@@ -71,7 +72,7 @@ rockchip-rknn: {}
 soci-snapshotter: {services: [soci-snapshotter]}
 spin: {}
 stargz-snapshotter: {services: [stargz-snapshotter]}
-tailscale: {services: [tailscale]}
+tailscale: {services: [tailscale], needsConfig: true}
 tenstorrent: {}
 thunderbolt: {modules: [thunderbolt, thunderbolt_net]}
 trident-iscsi-tools: {}
@@ -88,5 +89,5 @@ xdma-driver: {}
 xe: {modules: [xe]}
 xen-guest-agent: {}
 youki: {}
-zerotier: {services: [zerotier]}
+zerotier: {services: [zerotier], needsConfig: true}
 zfs: {modules: [zfs], services: [zfs-service], charts: [zfs-localpv]}

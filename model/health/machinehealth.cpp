@@ -273,6 +273,9 @@ HealthItem serviceItem(
         ? Text::tr("%1 does not serve the Kubernetes API.").arg(machine.name)
         : name == u"ext-iscsid"
         ? Text::tr("Longhorn cannot attach volumes on %1.").arg(machine.name)
+        : name.startsWith(u"ext-") && trouble->state == u"Waiting"
+        ? Text::tr("If this service has never started, Talos reboots %1 after 70 minutes.")
+              .arg(machine.name)
         : Text::tr("Machine %1 runs without this Talos service.").arg(machine.name);
     return item;
 }

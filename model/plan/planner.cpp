@@ -102,6 +102,7 @@ Result<void> prepare(PlanDraft &draft)
              requireSamePodNetwork,
              requireSameEncryption,
              requireSameSecureBoot,
+             requireExtensionConfigs,
              requirePossibleMigrations,
              requireKeptVolumes}) {
         if (auto result = check(draft); !result) {

@@ -7,6 +7,8 @@
 #include "model/generate/talos/schematic.h"
 #include "model/generate/talos/taloscontract.h"
 #include "model/plan/upgraderoute.h"
+#include "model/validate/unconfiguredextensions.h"
+#include "model/versions/extensions.h"
 
 #include <algorithm>
 
@@ -196,6 +198,25 @@ Result<void> requireSameSecureBoot(const PlanDraft &draft)
                 Text::tr("Secure Boot cannot be turned on or off for %1, which already exists. "
                          "Restore the old value, and add a new group with the other value")
                     .arg(machine.name));
+        }
+    }
+    return {};
+}
+
+Result<void> requireExtensionConfigs(const PlanDraft &draft)
+{
+    for (const Group &group : draft.castle.groups) {
+        for (const QString &extension : unconfiguredExtensions(draft.castle, group)) {
+            const auto gainsIt = [&](const Machine &machine) {
+                const ObservedMachine seen = draft.world.machines.value(machine.id);
+                const bool hasIt
+                    = std::ranges::contains(seen.extensions, extension, officialExtensionName);
+                return machine.groupKey == group.key
+                    && (draft.findVm(machine.id) == nullptr || (seen.needsImage && !hasIt));
+            };
+            if (std::ranges::any_of(draft.wanted, gainsIt)) {
+                return failure(ErrorCode::InvalidInput, missingConfigText(extension, group.key));
+            }
         }
     }
     return {};

@@ -34,4 +34,7 @@ void addVersionNotes(PlanDraft &draft);
 /// Errors: Conflict if `secureBoot` was changed for a machine that exists.
 [[nodiscard]] Result<void> requireSameSecureBoot(const PlanDraft &draft);
 
+/// Errors: InvalidInput if a machine would get an extension whose service lacks its config.
+[[nodiscard]] Result<void> requireExtensionConfigs(const PlanDraft &draft);
+
 } // namespace castello

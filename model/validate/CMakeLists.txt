@@ -24,6 +24,7 @@ target_sources(castello_model PRIVATE
     ruletable.cpp
     sourcerules.cpp
     typographicquotes.cpp
+    unconfiguredextensions.cpp
     validate.cpp
     versionrules.cpp
 )

@@ -7,6 +7,7 @@
 #include "model/validate/placedpatches.h"
 #include "model/validate/quickfixes.h"
 #include "model/validate/rules.h"
+#include "model/validate/unconfiguredextensions.h"
 #include "model/versions/catalogue.h"
 #include "model/versions/extensions.h"
 #include "model/versions/talosrelease.h"
@@ -174,6 +175,31 @@ void checkNeeds(const Castle &castle, const Group &group, Findings &findings)
     }
 }
 
+void checkWaitingServices(const Castle &castle, const Group &group, Findings &findings)
+{
+    const auto pathOf = [&group](const QString &extension) {
+        return group.extensions.contains(extension)
+            ? QStringList {u"groups"_s, group.key, u"extensions"_s}
+            : QStringList {u"cluster"_s, u"extensions"_s};
+    };
+    for (const QString &extension : unconfiguredExtensions(castle, group)) {
+        findings.warning(
+            "extension-waits", pathOf(extension), missingConfigText(extension, group.key));
+    }
+    const bool hasDevice = !group.pciDevices.isEmpty()
+        || std::ranges::any_of(
+            group.overrides, [](const auto &it) { return it.pciDevices.has_value(); });
+    for (const QString &extension : castle.cluster.extensions + group.extensions) {
+        if (extension.startsWith(u"siderolabs/nvidia-container-toolkit") && !hasDevice) {
+            findings.warning("extension-waits",
+                pathOf(extension),
+                Text::tr("Without an NVIDIA GPU, %1 makes the machines of “%2” reboot every 70 "
+                         "minutes; use it only in groups with a GPU")
+                    .arg(extension, group.key));
+        }
+    }
+}
+
 bool namesInstaller(const YamlValue &document)
 {
     return document.find(u"machine", u"install", u"image") || document.find(u"installer", u"image")
@@ -191,6 +217,7 @@ void checkExtensions(const Castle &castle, Findings &findings)
         checkExtensionNames(group.extensions, {u"groups"_s, group.key}, findings);
         checkKernelArgs(castle, group.kernelArgs, {u"groups"_s, group.key}, findings);
         checkNeeds(castle, group, findings);
+        checkWaitingServices(castle, group, findings);
         for (const PlacedPatch &at : patchesReaching(castle, group)) {
             if (!reported.contains(at.path())
                 && std::ranges::any_of(at.patch.documents, namesInstaller)) {

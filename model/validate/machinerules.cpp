@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "model/base/text.h"
 #include "model/edit/alterations.h"
+#include "model/generate/storagemachines.h"
 #include "model/providers/providerkind.h"
 #include "model/validate/quickfixes.h"
 #include "model/validate/rules.h"
@@ -284,6 +285,14 @@ void checkLonghorn(const Castle &castle, Findings &findings)
     }
     const int machines = longhornMachineCount(castle);
     const QStringList path {u"components"_s, u"longhorn"_s};
+    // Flux, flannel and CoreDNS request 900m, and the instance manager 12 % of the machine.
+    if (const QList<Machine> storing = storageMachines(castle);
+        storing.size() == 1 && storing.first().cores == 1 && castle.gitops.workloads) {
+        findings.warning("longhorn-cores",
+            path,
+            Text::tr("One core is too little for Longhorn and Flux on %1; give it two cores")
+                .arg(storing.first().name));
+    }
     if (machines == 0) {
         findings.error("longhorn-disk-missing",
             path,

@@ -266,6 +266,11 @@ constexpr std::array kEntries = std::to_array<RuleEntry>({
         "Talos",
         QT_TRANSLATE_NOOP(
             "castello::RuleCatalogue", "a Talos extension that Castello does not know")},
+    {"extension-waits",
+        Severity::Warning,
+        "Talos",
+        QT_TRANSLATE_NOOP("castello::RuleCatalogue",
+            "a Talos extension whose service waits for a missing config or GPU")},
     {"flux-missing",
         Severity::Error,
         "Flux",
@@ -352,6 +357,11 @@ constexpr std::array kEntries = std::to_array<RuleEntry>({
         "Kubernetes",
         QT_TRANSLATE_NOOP("castello::RuleCatalogue",
             "a node label that Kubernetes does not allow a worker to set on itself")},
+    {"longhorn-cores",
+        Severity::Warning,
+        "Longhorn",
+        QT_TRANSLATE_NOOP(
+            "castello::RuleCatalogue", "a single one-core machine for Longhorn and Flux")},
     {"longhorn-disk-missing",
         Severity::Error,
         "Longhorn",

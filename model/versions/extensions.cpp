@@ -31,7 +31,8 @@ const QList<KnownExtension> &knownExtensions()
             list.append({u"siderolabs/"_s + entry.key,
                 names(u"modules"),
                 names(u"services"),
-                names(u"charts")});
+                names(u"charts"),
+                entry.value.find(u"needsConfig") != nullptr});
         }
         return list;
     }();

@@ -13,6 +13,7 @@ struct KnownExtension
     QStringList modules;
     QStringList services; ///< as an ExtensionServiceConfig names them
     QStringList charts;
+    bool needsConfig = false; ///< its service waits for an ExtensionServiceConfig
 };
 
 /// The content of resources/extensions.yaml, by name.

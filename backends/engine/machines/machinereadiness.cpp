@@ -38,15 +38,17 @@ Async<Missing> missingOnMachine(ClusterPointer cluster, MachineId id, std::stop_
     if (seen.stage != TalosStage::Stage::Running && seen.stage != TalosStage::Stage::Booting) {
         co_return Missing {Text::tr("waiting for Talos to reach the stage “running”"), true};
     }
-    if (machine->dataDisks.isEmpty() || !cluster->castle.components.longhorn) {
+    if (machine->dataDisks.isEmpty()) {
         co_return Missing {};
     }
     const QList<VolumeSettings> volumes = talosSettings(cluster->castle, *machine).volumes;
-    CASTELLO_CO_TRY(hasIscsi, talos->isServiceHealthy(kIscsiService, stop));
     // A machine that needs another image gets the service with its upgrade, which comes last.
-    if (!hasIscsi && !cluster->world.machines.value(id).needsImage) {
-        co_return Missing {
-            withTalosWords(Text::tr("waiting for the iSCSI service to run"), {kIscsiService})};
+    if (cluster->castle.components.longhorn && !cluster->world.machines.value(id).needsImage) {
+        CASTELLO_CO_TRY(hasIscsi, talos->isServiceHealthy(kIscsiService, stop));
+        if (!hasIscsi) {
+            co_return Missing {
+                withTalosWords(Text::tr("waiting for the iSCSI service to run"), {kIscsiService})};
+        }
     }
     for (const VolumeSettings &volume : volumes) {
         if (volume.slot == 0) {

@@ -70,6 +70,8 @@ public:
     virtual ~GuestListener() = default;
 
     virtual void poweredOn(const GuestHardware &hardware) = 0;
+    /// The config of a running VM has changed; its guest notices only added disks.
+    virtual void reconfigured(const GuestHardware &) { }
     /// The disks stay: a guest that is powered on again finds what it had written.
     virtual void poweredOff(int vmid) = 0;
     /// The disks are gone.

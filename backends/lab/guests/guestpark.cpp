@@ -59,6 +59,16 @@ TalosMachine &GuestPark::start(const GuestHardware &hardware, const TalosImage &
     return *machine;
 }
 
+void GuestPark::reconfigured(const GuestHardware &hardware)
+{
+    TalosMachine *guest = machine(hardware.vmid);
+    for (const auto &[slot, size] : hardware.disks.asKeyValueRange()) {
+        if (guest != nullptr && !guest->hardware().disks.contains(slot)) {
+            guest->plugDisk(slot, size);
+        }
+    }
+}
+
 void GuestPark::poweredOff(int vmid)
 {
     if (TalosMachine *known = machine(vmid)) {

@@ -51,6 +51,7 @@ public:
     BackupStores backups {};
 
     void poweredOn(const GuestHardware &hardware) override;
+    void reconfigured(const GuestHardware &hardware) override;
     /// With an image that is none of the factory's.
     TalosMachine &start(const GuestHardware &hardware, const TalosImage &image);
     void poweredOff(int vmid) override;

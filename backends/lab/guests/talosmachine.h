@@ -127,6 +127,7 @@ public:
     [[nodiscard]] int vmid() const { return m_vmid; }
     [[nodiscard]] int boot() const { return m_boot; }
     [[nodiscard]] Stage stage() const;
+    void plugDisk(const QString &slot, Mebibytes size) { m_hardware.disks.insert(slot, size); }
     [[nodiscard]] const GuestHardware &hardware() const { return m_hardware; }
     [[nodiscard]] const TalosImage &image() const { return m_image; }
     [[nodiscard]] QString hostname() const;

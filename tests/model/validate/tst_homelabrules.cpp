@@ -46,6 +46,17 @@ private Q_SLOTS:
         QTest::newRow("a storage driver")
             << u"charts.synology-csi: {repository: 'https://a.test', version: 1.0.0}"_s
             << u"extension-missing"_s;
+        QTest::newRow("an extension without its config")
+            << u"cluster.extensions: [siderolabs/cloudflared]"_s << u"extension-waits"_s;
+        QTest::newRow("an extension with its config")
+            << u"{cluster.extensions: [siderolabs/lldpd], cluster.patches: [{apiVersion: v1alpha1, kind: ExtensionServiceConfig, name: lldpd}]}"_s
+            << u""_s;
+        QTest::newRow("a toolkit without a GPU")
+            << u"cluster.extensions: [siderolabs/nvidia-container-toolkit-lts]"_s
+            << u"extension-waits"_s;
+        QTest::newRow("one core for Longhorn")
+            << u"{versions.longhorn: 1.12.1, components.longhorn.replicas: 1, gitops.workloads.remote: 'ssh://git@a.test/b', groups.worker.count: 1, groups.worker.cores: 1, groups.worker.dataDisks.longhorn: 50GiB}"_s
+            << u"longhorn-cores"_s;
         QTest::newRow("no publisher") << u"cluster.extensions: [i915]"_s << u"extension-name"_s;
         QTest::newRow("a misspelt extension")
             << u"cluster.extensions: [siderolabs/i951]"_s << u"extension-unknown"_s;

@@ -3,6 +3,7 @@
 #include "backends/lab/core/operations/vmconfig.h"
 
 #include "backends/lab/core/operations/drives.h"
+#include "backends/lab/core/operations/vmpower.h"
 
 #include <QRegularExpression>
 
@@ -235,6 +236,9 @@ Work updateVm(World *world, QString host, int vmid, ConfigChange change, Task *t
     vm->pendingDeletes.removeDuplicates();
     vm->pending.insert(change.set);
     applyPending(*world, *vm);
+    if (vm->isRunning && world->guests != nullptr) {
+        world->guests->reconfigured(guestHardware(*world, *vm));
+    }
     const bool hasNewCloudInit = std::ranges::any_of(
         made.values, [](const QString &drive) { return drive.contains(u"-cloudinit"); });
     if (task != nullptr && hasNewCloudInit) {

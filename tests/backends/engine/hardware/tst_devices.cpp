@@ -112,6 +112,17 @@ private Q_SLOTS:
         QCOMPARE(subjectsOf(planOf(stage), StepKind::ShutDownVm).size(), 2);
         QCOMPARE(deployCompletely(stage), QString());
     }
+
+    void refusesToAddAnExtensionWithoutItsConfig()
+    {
+        CastleStage stage(smallCluster());
+        stage.castle.groups[1].extensions = {u"siderolabs/cloudflared"_s};
+        CASTELLO_SAYS(deployRefusal(stage), u"reboot every 70 minutes");
+        stage.castle.groups[1].extensions.clear();
+        QCOMPARE(deployCompletely(stage), QString());
+        stage.castle.groups[1].extensions = {u"siderolabs/cloudflared"_s};
+        CASTELLO_SAYS(deployRefusal(stage), u"ExtensionServiceConfig with the name cloudflared");
+    }
 };
 
 QTEST_GUILESS_MAIN(TestDevices)
