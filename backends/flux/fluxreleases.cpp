@@ -49,8 +49,7 @@ Result<FluxReleases> FluxReleases::create(
     QUrl base, TlsTrust trust, std::shared_ptr<const AddressMap> addresses)
 {
     return httpsEndpoint(base).transform([&](const SocketAddress &endpoint) {
-        auto http
-            = std::make_shared<const HttpClient>(endpoint, std::move(trust), addresses, logFlux);
+        auto http = HttpClient::forPublicServer(endpoint, std::move(trust), addresses, logFlux);
         return FluxReleases(base, std::move(http), addresses);
     });
 }

@@ -42,6 +42,7 @@ Result<QString> fetchNow(const GitCopy &copy, const std::stop_token &stop)
         git_fetch_options options = GIT_FETCH_OPTIONS_INIT;
         options.callbacks = login.callbacks();
         options.follow_redirects = login.redirects();
+        options.proxy_opts.type = GIT_PROXY_AUTO;
         options.download_tags = GIT_REMOTE_DOWNLOAD_TAGS_NONE;
         const OneText refspec('+' + branchName(copy.remote.branch) + ':' + ours);
         const int fetched = callRemote("fetch", copy.remote, [&] {

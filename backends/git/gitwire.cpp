@@ -53,6 +53,7 @@ Result<std::optional<git_oid>> askTip(
     git_remote_connect_options options = GIT_REMOTE_CONNECT_OPTIONS_INIT;
     options.callbacks = login.callbacks();
     options.follow_redirects = login.redirects();
+    options.proxy_opts.type = GIT_PROXY_AUTO;
     int code = git_remote_create_detached(connection.fill(), remote.url.toUtf8().constData());
     if (code == 0) {
         code = callRemote("ls-remote", remote, [&] {
@@ -75,6 +76,7 @@ Result<void> pushReference(git_repository *repository,
     git_push_options options = GIT_PUSH_OPTIONS_INIT;
     options.callbacks = login.callbacks();
     options.follow_redirects = login.redirects();
+    options.proxy_opts.type = GIT_PROXY_AUTO;
     const OneText refspec(reference + ':' + branchName(remote.branch));
     int code = git_remote_create_anonymous(
         connection.fill(), repository, remote.url.toUtf8().constData());

@@ -8,6 +8,7 @@ target_sources(castello_http PRIVATE
     httpclient.cpp
     httpexchange.cpp
     httpmessage.cpp
+    httpproxy.cpp
     httpresponseparser.cpp
     serverlook.cpp
     tcpprobe.cpp

@@ -46,7 +46,7 @@ Async<HttpResponse> fetchFrom(std::shared_ptr<const HttpTransport> http,
             co_return std::unexpected(next.error());
         }
         if (*next != http->endpoint()) {
-            http = std::make_shared<const HttpClient>(*next, TlsTrust {}, addresses);
+            http = HttpClient::forPublicServer(*next, TlsTrust {}, addresses);
         }
     }
     co_return failure(ErrorCode::Unexpected,

@@ -4,6 +4,7 @@
 
 #include "backends/async/deadline.h"
 #include "backends/http/httpexchange_p.h"
+#include "backends/http/httpproxy.h"
 #include "model/base/text.h"
 
 #include <QCoroTimer>
@@ -45,6 +46,7 @@ Result<void> checkRequest(const HttpRequest &request)
 Async<HttpResponse> exchange(SocketAddress endpoint,
     TlsTrust trust,
     std::shared_ptr<const AddressMap> addresses,
+    bool usesProxy,
     HttpRequest request,
     std::chrono::milliseconds duration,
     std::stop_token stop)
@@ -65,7 +67,11 @@ Async<HttpResponse> exchange(SocketAddress endpoint,
     if (const auto opened = exchange.openFiles(); !opened) {
         co_return std::unexpected(opened.error());
     }
-    exchange.start(*dialled, *configuration, duration);
+    // The lab's addresses lead to loopback, for which there is no proxy.
+    exchange.start(*dialled,
+        usesProxy ? proxyFor(dialled->host) : QNetworkProxy(QNetworkProxy::NoProxy),
+        *configuration,
+        duration);
     {
         const std::stop_callback wake(stop, [&exchange] { exchange.cancel(); });
         co_await exchange.done();
@@ -94,6 +100,17 @@ HttpClient::HttpClient(SocketAddress endpoint,
     Q_ASSERT(m_addresses);
 }
 
+std::shared_ptr<const HttpClient> HttpClient::forPublicServer(SocketAddress endpoint,
+    TlsTrust trust,
+    std::shared_ptr<const AddressMap> addresses,
+    LogCategory category)
+{
+    auto client = std::make_shared<HttpClient>(
+        std::move(endpoint), std::move(trust), std::move(addresses), category);
+    client->m_usesProxy = true;
+    return client;
+}
+
 Async<HttpResponse> HttpClient::send(
     HttpRequest request, std::chrono::milliseconds deadline, std::stop_token stop) const
 {
@@ -101,7 +118,13 @@ Async<HttpResponse> HttpClient::send(
         QString::fromLatin1(request.method),
         m_endpoint.host + QString::fromLatin1(request.target));
     return logged(std::move(log),
-        exchange(m_endpoint, m_trust, m_addresses, std::move(request), deadline, std::move(stop)));
+        exchange(m_endpoint,
+            m_trust,
+            m_addresses,
+            m_usesProxy,
+            std::move(request),
+            deadline,
+            std::move(stop)));
 }
 
 QString statusOf(const Result<HttpResponse> &response)

@@ -34,6 +34,13 @@ public:
         std::shared_ptr<const AddressMap> addresses,
         LogCategory category = logHttp);
 
+    /// A client for a server on the internet, which it reaches through proxyFor(). Proxmox VE and
+    /// the machines are always reached directly.
+    [[nodiscard]] static std::shared_ptr<const HttpClient> forPublicServer(SocketAddress endpoint,
+        TlsTrust trust,
+        std::shared_ptr<const AddressMap> addresses,
+        LogCategory category = logHttp);
+
     [[nodiscard]] SocketAddress endpoint() const override { return m_endpoint; }
 
     /// Sends the request and returns the answer, whatever its status.
@@ -59,6 +66,7 @@ private:
     TlsTrust m_trust;
     std::shared_ptr<const AddressMap> m_addresses;
     LogCategory m_category;
+    bool m_usesProxy = false;
 };
 
 /// For the log: the HTTP status, or why there is no answer.

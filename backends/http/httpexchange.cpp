@@ -78,13 +78,14 @@ Result<void> HttpExchange::openFiles()
 }
 
 void HttpExchange::start(const SocketAddress &dialled,
+    const QNetworkProxy &proxy,
     const QSslConfiguration &configuration,
     std::chrono::milliseconds deadline)
 {
     m_deadline = deadline;
     m_done.start(deadline);
     m_socket.setSslConfiguration(configuration);
-    m_socket.setProxy(QNetworkProxy::NoProxy);
+    m_socket.setProxy(proxy);
     const QString name = m_trust.expectedName.isEmpty() ? m_server.host : m_trust.expectedName;
     m_socket.connectToHostEncrypted(dialled.host, dialled.port, name);
 }
@@ -260,6 +261,13 @@ Result<HttpResponse> HttpExchange::result() const
     }
     if (m_isBegun) {
         return std::unexpected(lostOnTheWay());
+    }
+    if (const QNetworkProxy proxy = m_socket.proxy(); proxy.type() != QNetworkProxy::NoProxy) {
+        return failure(ErrorCode::Unreachable,
+            Text::tr(
+                "%1 could not be reached through the proxy %2; check HTTPS_PROXY and NO_PROXY.")
+                .arg(m_server.host, proxy.hostName()),
+            errorTextOf(m_socket));
     }
     if (!m_isOver) {
         return failure(ErrorCode::Unreachable,

@@ -28,6 +28,7 @@ public:
     /// Errors: InvalidInput when a file of the request cannot be opened.
     [[nodiscard]] Result<void> openFiles();
     void start(const SocketAddress &dialled,
+        const QNetworkProxy &proxy,
         const QSslConfiguration &configuration,
         std::chrono::milliseconds deadline);
     /// Fires when everything is over, at the latest at the deadline.

@@ -155,7 +155,7 @@ Result<ImageFactory> ImageFactory::create(
     if (!endpoint) {
         return std::unexpected(std::move(endpoint).error());
     }
-    auto http = std::make_shared<const HttpClient>(
+    auto http = HttpClient::forPublicServer(
         std::move(*endpoint), std::move(trust), addresses, logImageFactory);
     return ImageFactory(std::move(base), std::move(http), std::move(addresses));
 }

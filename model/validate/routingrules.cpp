@@ -60,6 +60,13 @@ void checkProxy(const Castle &castle, Findings &findings)
                     .arg(name));
         }
     }
+    const auto hasTimeServer = [](const Network &network) { return !network.ntp.isEmpty(); };
+    if (!cluster.proxy.isEmpty() && std::ranges::none_of(castle.networks, hasTimeServer)) {
+        findings.warning("proxy-bypassed",
+            {u"cluster"_s, u"proxy"_s},
+            Text::tr("Talos does not send NTP through an HTTP proxy, and waits for the time; set "
+                     "“ntp” of a network, or allow NTP in your firewall"));
+    }
     if (!cluster.proxy.isEmpty() && castle.gitops.workloads
         && publicSsh.match(castle.gitops.workloads->remote).hasMatch()) {
         findings.warning("proxy-bypassed",

@@ -484,8 +484,7 @@ constexpr std::array kEntries = std::to_array<RuleEntry>({
     {"proxy-bypassed",
         Severity::Warning,
         "Flux",
-        QT_TRANSLATE_NOOP(
-            "castello::RuleCatalogue", "an HTTP proxy that Flux's connections bypass")},
+        QT_TRANSLATE_NOOP("castello::RuleCatalogue", "an HTTP proxy that some connections bypass")},
     {"proxy-form",
         Severity::Error,
         "Talos",

@@ -5,6 +5,7 @@
 #include "backends/engine/core/site.h"
 #include "backends/providers/credentials.h"
 #include "model/base/text.h"
+#include "model/generate/proxy.h"
 
 namespace castello {
 
@@ -60,6 +61,9 @@ Async<QJsonObject> backupKeys(ClusterPointer cluster)
     if (const QByteArray authority = cluster->castle.sources.authorityAt(backups.endpoint);
         !authority.isEmpty()) {
         data.insert(u"AWS_CERT", QString::fromLatin1(authority.trimmed()));
+    }
+    for (const auto &[name, value] : proxyEnvironment(cluster->castle).asKeyValueRange()) {
+        data.insert(name.toUpper(), value); // Source: longhorn-manager 1.12.1, types/types.go
     }
     QJsonObject encoded; // so that a key which goes from the castle goes from the Secret
     for (const QString &key : data.keys()) {

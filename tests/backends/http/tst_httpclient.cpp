@@ -1,12 +1,14 @@
 // SPDX-FileCopyrightText: 2026 The Castello developers
 // SPDX-License-Identifier: Apache-2.0
 #include "backends/http/httpclient.h"
+#include "backends/http/httpproxy.h"
 #include "backends/http/tlskeys.h"
 #include "backends/http/tlsprobe.h"
 #include "backends/secrets/pki/pki.h"
 #include "tests/support/await.h"
 #include "tests/support/scriptedserver.h"
 
+#include <QScopeGuard>
 #include <QSignalSpy>
 #include <QTcpServer>
 #include <QTemporaryDir>
@@ -62,6 +64,8 @@ private Q_SLOTS:
     void savesAFile();
     void filesThatCannotBeOpened();
     void probeExplains();
+    void choosesAProxy();
+    void asksTheProxyForAPublicServer();
 };
 
 static constexpr auto kPatience = 20s;
@@ -492,6 +496,41 @@ void TestHttpClient::probeExplains()
     const auto late = await(probeTls({host, mute.serverPort()}, host, {}, {}, 100ms, {}));
     QVERIFY(late.has_value());
     QCOMPARE(late->trouble.value().detail, QString());
+}
+
+void TestHttpClient::choosesAProxy()
+{
+    QProcessEnvironment environment;
+    QCOMPARE(proxyFor(u"a.test"_s, environment).type(), QNetworkProxy::NoProxy);
+    environment.insert(u"HTTPS_PROXY"_s, u"http://me:word@proxy.test:3128"_s);
+    environment.insert(u"no_proxy"_s, u".lan.test, 10.0.0.0/8"_s);
+    QCOMPARE(proxyFor(u"plan.test"_s, environment),
+        QNetworkProxy(QNetworkProxy::HttpProxy, u"proxy.test"_s, 3128, u"me"_s, u"word"_s));
+    for (const QString &host :
+        u"lan.test git.lan.test 10.1.2.3 127.0.0.1 localhost"_s.split(u' ')) {
+        QCOMPARE(proxyFor(host, environment).type(), QNetworkProxy::NoProxy);
+    }
+}
+
+void TestHttpClient::asksTheProxyForAPublicServer()
+{
+    QTcpServer proxy;
+    QVERIFY(proxy.listen(QHostAddress::LocalHost));
+    QByteArray asked;
+    connect(&proxy, &QTcpServer::newConnection, this, [&] {
+        QTcpSocket *socket = proxy.nextPendingConnection();
+        connect(socket, &QTcpSocket::readyRead, this, [socket, &asked] {
+            asked += socket->readAll();
+            socket->write("HTTP/1.1 403 Forbidden\r\nContent-Length: 0\r\n\r\n");
+        });
+    });
+    qputenv("https_proxy", "http://127.0.0.1:" + QByteArray::number(proxy.serverPort()));
+    const auto restore = qScopeGuard([] { qunsetenv("https_proxy"); });
+    const auto client = HttpClient::forPublicServer(
+        {u"factory.invalid"_s, 443}, {}, std::make_shared<DirectAddressMap>());
+    const auto response = await(client->send(requestOf("GET"), kPatience, {}));
+    QVERIFY2(asked.startsWith("CONNECT factory.invalid:443 "), asked.constData());
+    QVERIFY(response.error().message.contains(u"through the proxy 127.0.0.1"));
 }
 
 QTEST_GUILESS_MAIN(TestHttpClient)

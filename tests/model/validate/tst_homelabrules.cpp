@@ -84,6 +84,8 @@ private Q_SLOTS:
             << u"groups.cp.storage: 'a,b=c'"_s << u"provider-names"_s;
         QTest::newRow("a proxy without a scheme")
             << u"cluster.proxy: proxy.lan"_s << u"proxy-form"_s;
+        QTest::newRow("a proxy without a time server")
+            << u"cluster.proxy: 'http://a.test'"_s << u"proxy-bypassed"_s;
         QTest::newRow("a proxy by a patch")
             << u"cluster.patches: [{machine: {env: {https_proxy: 'http://a'}}}]"_s
             << u"proxy-bypassed"_s;

@@ -28,7 +28,7 @@ Client::Client(std::shared_ptr<Session> session)
 Result<Client> Client::create(Connection connection, std::shared_ptr<const AddressMap> addresses)
 {
     return create(std::move(connection), [&addresses](const SocketAddress &endpoint) {
-        return std::make_shared<const HttpClient>(endpoint,
+        return HttpClient::forPublicServer(endpoint,
             TlsTrust {SystemAuthorities {}, {}, {}},
             addresses,
             nullptr); // the session logs the action
