@@ -17,6 +17,17 @@ namespace {
 
 constexpr std::size_t kLargestBatch = 1 << 20;
 
+/// Without roots of its own, gRPC loads the system's and fails if there are none, even when it
+/// verifies nothing. This certificate is never used, and its key was discarded.
+constexpr const char *kUnusedRoot = R"(-----BEGIN CERTIFICATE-----
+MIHcMIGPAhRUI8zGYDACHd6ZLat/Qgsan983ITAFBgMrZXAwETEPMA0GA1UEAwwG
+dW51c2VkMB4XDTI2MTIzMTE4NTUzM1oXDTI3MDEwMTE4NTUzM1owETEPMA0GA1UE
+AwwGdW51c2VkMCowBQYDK2VwAyEA4a9rZBza2/MPLepS04eXwXQ3xsaz3xw86eRP
+ZBtKFhQwBQYDK2VwA0EAjhtIPdQyqcAs/elzZrU/MzLpiqyXi7Wo4MojDcvf7jzH
+ZX/pQh3O/zfr6qg64lzF6t15FqcieaGwZj9eBUYIDw==
+-----END CERTIFICATE-----
+)";
+
 void initializeGrpc()
 {
     static std::once_flag once;
@@ -40,6 +51,9 @@ std::shared_ptr<grpc::ChannelCredentials> credentialsFor(const TalosEntry &entry
     }
     grpc::experimental::TlsChannelCredentialsOptions options;
     options.set_verify_server_certs(false); // see TalosMaintenance
+    options.set_certificate_provider(
+        std::make_shared<grpc::experimental::StaticDataCertificateProvider>(kUnusedRoot));
+    options.watch_root_certs();
     options.set_check_call_host(false);
     options.set_certificate_verifier(
         std::make_shared<grpc::experimental::NoOpCertificateVerifier>());

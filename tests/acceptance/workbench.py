@@ -51,6 +51,8 @@ class Workbench:
             "LANG": "C.UTF-8",
             "CASTELLO_HOME": str(self.folder),
             "XDG_RUNTIME_DIR": str(self.folder),
+            # No connection to Talos may depend on the system's CA certificates.
+            "GRPC_DEFAULT_SSL_ROOTS_FILE_PATH": str(SOURCE / "LICENSE"),
         }
         if IS_WINDOWS:
             self.environment |= dict.fromkeys(("APPDATA", "TEMP", "USERPROFILE"), str(self.folder))
