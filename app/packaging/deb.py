@@ -35,6 +35,10 @@ def follow_policy(share: Path, release: Release) -> None:
     docs = share / "doc/castello"
     (docs / "LICENSE").unlink()
     (docs / "copyright").write_text(COPYRIGHT)
+    overrides = share / "lintian/overrides/castello"
+    overrides.parent.mkdir(parents=True)
+    overrides.write_text("# The project has no home page yet, so its AppStream data names none.\n"
+                         "castello: appstream-metadata-validation-failed *\n")
     date = email.utils.format_datetime(datetime.fromtimestamp(release.epoch, UTC))
     (docs / "changelog").write_text(f"castello ({release.version}) unstable; urgency=medium\n\n"
                                     f"  * Castello {release.version}.\n\n -- {release.maintainer}  {date}\n")

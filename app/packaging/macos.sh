@@ -34,7 +34,8 @@ test)
     python3 -m venv build/python && build/python/bin/pip install -q pyyaml # for the acceptance tests
     PATH=$PWD/build/python/bin:$PATH
     llvm=$(brew --prefix llvm)
-    export CC=$llvm/bin/clang CXX=$llvm/bin/clang++ LDFLAGS="-L$llvm/lib/c++"
+    # Homebrew's libc++ needs its own libunwind. Source: the caveats of the formula llvm.
+    export CC=$llvm/bin/clang CXX=$llvm/bin/clang++ LDFLAGS="-L$llvm/lib/c++ -L$llvm/lib/unwind -lunwind"
     from_source KDE/extra-cmake-modules v6.13.0 -DBUILD_DOC=OFF
     from_source KDE/syntax-highlighting v6.13.0 -DCMAKE_INSTALL_NAME_DIR="$libraries/lib" -DKDE_INSTALL_BUNDLEDIR="$libraries/bin"
     build_and_test

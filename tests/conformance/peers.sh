@@ -82,7 +82,8 @@ conformance_here() {
         ctest --preset dev -R '^tst_realblog$' "${@:2}"
         return
     fi
-    [ "${1:-}" = tofu ] || install_moto
+    mkdir -p "$cache_dir/bin"
+    case ${1:-} in tofu | talos | flux) ;; *) install_moto ;; esac
     if [ "${1:-}" = aws ]; then
         CASTELLO_INTERLEAVINGS=10000 ctest --preset dev --parallel "$jobs" -R '^tst_(moto|motolife|awsrival)$' "${@:2}"
         return

@@ -27,7 +27,7 @@ case $1 in
 window)
     castello &
     trap 'kill $!' EXIT
-    timeout 120 xdotool search --sync --onlyvisible --name 'tazlab.*Castello'
+    timeout 120 xdotool search --sync --onlyvisible --name 'homelab.*Castello'
     castello rehearse # the window and the command line side by side
     kill -0 $!
     cp Xvfb_screen0 window.xwd

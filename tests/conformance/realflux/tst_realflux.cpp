@@ -9,6 +9,7 @@
 #include "backends/engine/flux/fluxstate.h"
 #include "backends/engine/secrets/fluxkeys.h"
 #include "backends/git/gitupdate.h"
+#include "backends/git/knownhosts.h"
 #include "backends/secrets/age/agekeys.h"
 #include "backends/secrets/pki/pki.h"
 #include "model/generate/flux/generateflux.h"
@@ -234,6 +235,7 @@ void TestRealFlux::bringsAboutWhatWeGenerate()
     const auto keys = std::make_shared<MemoryKeyStore>();
     keys->entries.insert(kOperatorIdentityName, identity.toText());
     site->keys = keys;
+    site->knownHosts = [](const QString &url) { return knownHostLines(url); };
     site->filesFolder = path(u"castle"_s);
     site->workloads = GitCopy {path(u"copy"_s), {m_git.url(), u"main"_s, {}}};
 
