@@ -73,8 +73,8 @@ Async<int> providerCheck(Arguments arguments, const Console *console, std::stop_
         co_return 1;
     }
     console->print(there->replica
-            ? Text::tr("The AWS credentials are valid, the quota is sufficient and the dry runs "
-                       "pass. Creating a load balancer has no dry run, and was not checked.")
+            ? Text::tr("The AWS credentials are valid, and no check found an error. Creating a "
+                       "load balancer has no dry run, and was not checked.")
             : Text::tr("The provider has everything that a deploy needs."));
     co_return 0;
 }

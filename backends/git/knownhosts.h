@@ -14,7 +14,7 @@ namespace castello {
 /// Source: sshd(8), SSH_KNOWN_HOSTS FILE FORMAT.
 [[nodiscard]] QByteArray knownHostLines(const QByteArray &file, const QString &url);
 
-/// The same from this computer's own files.
+/// The same from ~/.ssh/known_hosts.
 [[nodiscard]] QByteArray knownHostLines(const QString &url);
 
 /// `SHA256:…` of a public key in the SSH wire format, as `ssh-keygen -l` prints it.

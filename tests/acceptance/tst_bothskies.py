@@ -79,7 +79,7 @@ class BothSkies(SampleCase):
         for command in ("status", "health"):
             self.assertRegex(self.bench.run(command, self.castle, *on_lab()).out, rf"“cloud” \({where}\), where it costs about \$\d+ a month")
         self.assertIn(where, self.castello("plan", *IN_THE_CLOUD).out)
-        self.assertIn("dry runs pass", self.ok(self.bench.run("provider", "check", self.castle, *IN_THE_CLOUD)).out)
+        self.assertIn("no check found an error", self.ok(self.bench.run("provider", "check", self.castle, *IN_THE_CLOUD)).out)
         self.castello("set", "providers.cloud.region", "eu-west-1")
         self.assertIn(f"is deployed in {where}", self.castello("destroy", "--yes", *IN_THE_CLOUD, code=1).err)
         self.castello("set", "providers.cloud.region", "eu-central-1")

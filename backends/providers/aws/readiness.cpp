@@ -43,9 +43,15 @@ Async<void> checkQuota(
         static const QRegularExpression standard(u"\\A[acdhimrtz][0-9]"_s);
         needed += type.name.contains(standard) ? type.vcpuCount * int(running.count(type.name)) : 0;
     }
-    const auto quota
-        = co_await serviceQuota(at->client, u"ec2"_s, kStandardVcpuQuota, stop); // may be untold
-    if (quota && needed > *quota) {
+    const auto quota = co_await serviceQuota(at->client, u"ec2"_s, kStandardVcpuQuota, stop);
+    if (!quota) {
+        findings->append(obstacle(*at,
+            u"quota"_s,
+            Text::tr("the account's vCPU quota could not be read; the cluster needs %1 vCPUs")
+                .arg(needed),
+            quota.error().toString()));
+        findings->last().severity = Severity::Warning;
+    } else if (needed > *quota) {
         findings->append(obstacle(*at,
             u"quota"_s,
             Text::tr("the cluster needs %1 vCPUs, but the account's quota is %2 in %3")

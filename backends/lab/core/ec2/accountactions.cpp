@@ -24,7 +24,8 @@ Reply getCallerIdentity(Region &region, const Form &)
 
 Reply getServiceQuota(Region &region, const Form &form)
 {
-    if (form.json["ServiceCode"_L1] != "ec2"_L1 || form.json["QuotaCode"_L1] != "L-1216C47A"_L1) {
+    if (form.json["ServiceCode"_L1] != "ec2"_L1 || form.json["QuotaCode"_L1] != "L-1216C47A"_L1
+        || !region.habits.hasOwnQuotaValue) {
         return refuse("NoSuchResourceException", u"The quota does not exist."_s);
     }
     return asJsonText({{u"Quota"_s, QJsonObject {{u"Value"_s, region.habits.vcpuQuota}}}});

@@ -188,6 +188,7 @@ struct Habits
     /// busy computer may take seconds over one request.
     double speed = 1;
     int vcpuQuota = 5;
+    bool hasOwnQuotaValue = true; ///< without one, GetServiceQuota fails
     Restriction restriction = Restriction::None;
     bool dryRunsShowRestriction = true;
     int longestPage = 1000;

@@ -184,6 +184,13 @@ private Q_SLOTS:
         QCOMPARE(stage.inventory(), Inventory());
     }
 
+    void reportsAQuotaThatCannotBeRead()
+    {
+        AwsStage stage;
+        stage.region.habits.hasOwnQuotaValue = false;
+        CASTELLO_SAYS(findingsOf(stage), u"quota could not be read");
+    }
+
     void aResizeBeyondTheQuotaIsToldBeforeAMachineIsStopped()
     {
         AwsStage stage(small());
