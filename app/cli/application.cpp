@@ -116,13 +116,14 @@ QCoro::Task<void> runCommand(
 }
 
 /// What to print when help is asked for, of everything or of one command; nothing when it is not.
-std::optional<QString> helpFor(QStringList words)
+std::optional<Result<QString>> helpFor(QStringList words)
 {
     const bool isAsked = words.isEmpty() || words.first() == "help"_L1
         || words.contains("--help"_L1) || words.contains("-h"_L1);
     if (!isAsked) {
         return {};
     }
+    const bool namesTopic = words.value(0) == "help"_L1;
     words.removeIf([](const QString &word) { return word == "help"_L1 || word.startsWith(u'-'); });
     if (words == QStringList {u"rules"_s}) {
         return ruleList();
@@ -131,6 +132,11 @@ std::optional<QString> helpFor(QStringList words)
         return commandText(*command);
     }
     const QList<CommandHelp> group = commandsOfGroup(words.value(0));
+    if (namesTopic && group.isEmpty() && !words.isEmpty()) {
+        return parseArguments({words.first()}).transform([](const Arguments &) {
+            return usageText();
+        });
+    }
     return group.isEmpty() ? usageText() : commandList(group);
 }
 
@@ -161,7 +167,11 @@ int runApplication(int argc, char **argv)
     const QStringList ownWords
         = words.mid(0, words.indexOf("--"_L1)); // the rest may be a pod's command
     if (const auto help = helpFor(ownWords)) {
-        Console(false).print(help->endsWith(u'\n') ? help->chopped(1) : *help);
+        if (!*help) {
+            return Console(false).fail(help->error());
+        }
+        const QString &text = **help;
+        Console(false).print(text.endsWith(u'\n') ? text.chopped(1) : text);
         return 0;
     }
     if (ownWords.contains("--version"_L1)) {

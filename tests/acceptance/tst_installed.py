@@ -102,6 +102,11 @@ class Installed(SampleCase):
         self.assertEqual((self.share / "applications/mimeinfo.cache").read_text().splitlines()[1:],
                          ["application/x-castello+yaml=org.castello.Castello.desktop;"])
 
+    def test_help_names_an_unknown_command(self):
+        result = self.bench.run("help", "nonsense")
+        self.assertEqual(result.code, 1)
+        self.assertIn("“nonsense” is not a command", result.err)
+
     def test_man_tells_what_help_tells(self):
         pages = [self.tool("man", "--warnings=w", "-l", page, MANWIDTH="80") for page in self.share.glob("man/man1/*")]
         self.assertEqual([page.err for page in pages], ["", ""])
