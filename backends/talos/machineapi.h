@@ -132,6 +132,9 @@ public:
     /// Of the active config.
     [[nodiscard]] virtual Async<KubernetesVersions> kubernetesVersions(std::stop_token stop) const
         = 0;
+    /// Of a control plane's active config; see tokenIssuerIn.
+    [[nodiscard]] virtual Async<QString> tokenIssuer(std::stop_token stop) const = 0;
+
     /// Of a control plane; see ownManifests. One of them is a Secret.
     [[nodiscard]] virtual Async<QList<QJsonObject>> bootstrapManifests(std::stop_token stop) const
         = 0;

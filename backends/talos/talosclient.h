@@ -72,6 +72,7 @@ public:
     [[nodiscard]] Async<void> installAndReboot(QString image, std::stop_token stop) const override;
     [[nodiscard]] Async<void> reboot(std::stop_token stop) const override;
     [[nodiscard]] Async<KubernetesVersions> kubernetesVersions(std::stop_token stop) const override;
+    [[nodiscard]] Async<QString> tokenIssuer(std::stop_token stop) const override;
     [[nodiscard]] Async<QList<QJsonObject>> bootstrapManifests(std::stop_token stop) const override;
 
 private:

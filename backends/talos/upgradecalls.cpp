@@ -5,6 +5,7 @@
 #include "backends/talos/talosclient.h"
 #include "backends/talos/talosstate.h"
 #include "machine.pb.h"
+#include "model/generate/talos/tokenissuer.h"
 
 namespace castello {
 
@@ -84,14 +85,14 @@ Async<InstallerOutcome> runInstaller(
 }
 
 /// The resource is the config's text, or that as one scalar.
-Async<KubernetesVersions> readKubernetesVersions(
-    TalosConnectionPointer connection, std::stop_token stop)
+template <class T>
+Async<T> readFromConfig(
+    TalosConnectionPointer connection, std::function<T(const QString &)> read, std::stop_token stop)
 {
     CASTELLO_CO_TRY(config, inspectConfig(connection, stop));
     const QString text = QString::fromUtf8(config.reveal());
     const auto wrapped = readTalosResource({}, text);
-    co_return kubernetesVersionsIn(
-        wrapped && wrapped->spec.isScalar() ? wrapped->spec.text() : text);
+    co_return read(wrapped && wrapped->spec.isScalar() ? wrapped->spec.text() : text);
 }
 
 Async<QList<QJsonObject>> readManifests(TalosConnectionPointer connection, std::stop_token stop)
@@ -137,7 +138,12 @@ Async<void> TalosClient::reboot(std::stop_token stop) const
 
 Async<KubernetesVersions> TalosClient::kubernetesVersions(std::stop_token stop) const
 {
-    return readKubernetesVersions(m_connection, stop);
+    return readFromConfig<KubernetesVersions>(m_connection, kubernetesVersionsIn, stop);
+}
+
+Async<QString> TalosClient::tokenIssuer(std::stop_token stop) const
+{
+    return readFromConfig<QString>(m_connection, tokenIssuerIn, stop);
 }
 
 Async<QList<QJsonObject>> TalosClient::bootstrapManifests(std::stop_token stop) const

@@ -141,6 +141,18 @@ Result<void> requireOthers(const PlanDraft &draft)
     if (remade.isEmpty() || staying > 0 || !draft.world.isBootstrapped) {
         return {};
     }
+    for (const Machine &machine : draft.wanted) {
+        const auto address = livingAddress(draft, machine);
+        const auto holdsIt = [&address](const Network &it) { return it.cidr.contains(*address); };
+        if (address && std::ranges::none_of(draft.castle.networks, holdsIt)) {
+            return failure(ErrorCode::Conflict,
+                Text::tr("the castle's subnet has changed: %1 runs at %2, which is in none of its "
+                         "networks. A running cluster cannot move to another subnet. Restore the "
+                         "old subnet; to move, destroy the cluster with a last backup, change the "
+                         "subnet and deploy")
+                    .arg(machine.name, address->toString()));
+        }
+    }
     if (remade.size() < 2) {
         return failure(ErrorCode::Conflict,
             Text::tr("%1 would have to be recreated, but it is the only control plane, so the "

@@ -294,6 +294,8 @@ struct ObservedWorld
     QMap<QString, QStringList> resources;
     /// Where the castle's own balancer is reached; empty = it has none.
     QString endpoint {};
+    /// The former endpoint URL that the cluster still uses for tokens; empty = the present one.
+    QString tokenIssuer {};
     std::optional<CloudLocation> location {}; ///< only of a cloud deployment
     QList<ObservedTask> tasks; ///< oldest first; not all, where the token may not see them
     QList<RemovedApiUse> removedApis {}; ///< asked only before an upgrade of Kubernetes

@@ -190,6 +190,7 @@ Result<Plan> planDeploy(const Castle &castle, const ObservedWorld &world)
     }
     addMachineNotes(draft);
     addEncryptionNote(draft);
+    addEndpointNote(draft);
     addVersionNotes(draft);
     addReadinessNotes(draft);
     addLossNotes(draft);

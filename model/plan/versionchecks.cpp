@@ -238,6 +238,18 @@ void addEncryptionNote(PlanDraft &draft)
     }
 }
 
+void addEndpointNote(PlanDraft &draft)
+{
+    const bool changes = std::ranges::any_of(draft.world.machines,
+        [](const ObservedMachine &seen) { return seen.changedSettings.contains("endpoint"_L1); });
+    if (changes && !draft.world.tokenIssuer.isEmpty()) {
+        draft.plan.notes.append(
+            Text::tr("the API endpoint changes to %1; the pods' tokens stay valid, because the "
+                     "cluster keeps %2 as their issuer. Export your kubeconfig again afterwards")
+                .arg(draft.castle.cluster.endpoint.host(), draft.world.tokenIssuer));
+    }
+}
+
 void addVersionNotes(PlanDraft &draft)
 {
     QStringList others;

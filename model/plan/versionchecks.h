@@ -26,6 +26,8 @@ namespace castello {
 
 /// Another address of the server that keeps the keys of disks.
 void addEncryptionNote(PlanDraft &draft);
+/// Says what a changed API endpoint means for running pods and for exported kubeconfigs.
+void addEndpointNote(PlanDraft &draft);
 
 /// Machines that run another Talos than the castle names, and are not upgraded: newer or adopted
 /// ones.

@@ -6,6 +6,7 @@
 #include "model/generate/talos/castlesettings.h"
 #include "model/generate/talos/machineconfig.h"
 #include "model/generate/talos/schematic.h"
+#include "model/generate/talos/tokenissuer.h"
 #include "model/plan/ownership.h"
 #include "model/plan/providerplanner.h"
 #include "model/plan/upgraderoute.h"
@@ -135,6 +136,9 @@ Result<GeneratedFile> Cluster::machineConfig(
     Machine actual
         = kindAt(castle, machine.host).planner.withLivingDisks(machine, vms.value(machine.id));
     actual.patches = withSecrets(machine.patches, site->secrets->ofPatches);
+    if (machine.role == MachineRole::ControlPlane && !world.tokenIssuer.isEmpty()) {
+        actual.patches.prepend(tokenIssuerPatch(world.tokenIssuer, *site->contract));
+    }
     if (vms.contains(machine.id) && !site->migrations.contains(machine.id)) {
         actual.host.host = vms.value(machine.id).host.host; // its zone is where it runs
     }

@@ -3,6 +3,7 @@
 #include "backends/engine/machines/configdrift.h"
 
 #include "backends/async/lanes.h"
+#include "model/generate/talos/castlesettings.h"
 #include "model/generate/talos/schematic.h"
 #include "model/generate/tofu/tofuproject.h"
 #include "model/plan/ownership.h"
@@ -124,11 +125,35 @@ Async<Comparison> compareConfig(
 
 } // namespace
 
+Async<void> keepTokenIssuer(ClusterPointer cluster, Machine machine, std::stop_token stop)
+{
+    if (machine.role != MachineRole::ControlPlane || !cluster->world.tokenIssuer.isEmpty()) {
+        co_return {};
+    }
+    const auto claim = cluster->vms.value(machine.id).claim;
+    const auto config = cluster->machineConfig(
+        machine, KubernetesVersions().orElse(cluster->castle.versions.kubernetes));
+    if (!claim || !config || configDigestOf(config->content) == claim->configDigest) {
+        co_return {}; // it has the config of the present endpoint
+    }
+    CASTELLO_CO_TRY(issuer, cluster->runningTalos(machine)->tokenIssuer(stop));
+    if (issuer != clusterEndpointUrl(cluster->castle) && cluster->world.tokenIssuer.isEmpty()) {
+        cluster->world.tokenIssuer = issuer;
+    }
+    co_return {};
+}
+
 Async<void> compareConfigs(ClusterPointer cluster, ObservedWorld *world, std::stop_token stop)
 {
     QList<Machine> living = cluster->machines;
     living.removeIf(
         [world](const Machine &machine) { return !world->machines.contains(machine.id); });
+    for (const Machine &machine : std::as_const(living)) {
+        if (world->machines.value(machine.id).stage == ObservedMachine::Stage::Running) {
+            // After a failure here, the step that sends the config asks again.
+            (void)co_await keepTokenIssuer(cluster, machine, stop);
+        }
+    }
     CASTELLO_CO_TRY(compared,
         inLanes<Comparison, Machine>(
             living, kDryRunsAtOnce, [cluster, world, stop](const Machine &machine) {

@@ -14,4 +14,8 @@ namespace castello {
 [[nodiscard]] Async<void> compareConfigs(
     ClusterPointer cluster, ObservedWorld *world, std::stop_token stop);
 
+/// Sets `world.tokenIssuer` of the cluster if this control plane uses a former endpoint for tokens.
+[[nodiscard]] Async<void> keepTokenIssuer(
+    ClusterPointer cluster, Machine machine, std::stop_token stop);
+
 } // namespace castello

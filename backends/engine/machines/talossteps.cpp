@@ -1,5 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Castello developers
 // SPDX-License-Identifier: Apache-2.0
+#include "backends/engine/machines/configdrift.h"
 #include "backends/engine/machines/feature.h"
 #include "backends/engine/machines/machineaddresses.h"
 #include "backends/engine/machines/machineidentity.h"
@@ -225,6 +226,9 @@ Async<QString> updateConfig(
     // The machines of a lab that an earlier release started do not show their config.
     const KubernetesVersions kubernetes
         = told.value_or(cluster->world.machines.value(machine->id).configured);
+    if (told) { // it may have been off when the plan was made
+        CASTELLO_CO_CHECK(keepTokenIssuer(cluster, *machine, stop));
+    }
     co_return co_await sendConfig(cluster, step, kubernetes, context, stop);
 }
 

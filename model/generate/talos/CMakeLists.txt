@@ -13,5 +13,6 @@ target_sources(castello_model PRIVATE
     talosconfig.cpp
     taloscontract.cpp
     talospatch.cpp
+    tokenissuer.cpp
     volumedocuments.cpp
 )

@@ -13,6 +13,7 @@
 #include "backends/talos/kubeconfigarchive.h"
 #include "backends/talos/talosresource.h"
 #include "backends/talos/talostroubles.h"
+#include "model/generate/talos/tokenissuer.h"
 #include "tests/backends/engine/guestcaller.h"
 
 #include <QTimeZone>
@@ -422,6 +423,16 @@ public:
             u"v1alpha1"_s,
             [](const TalosResource &config) -> Result<KubernetesVersions> {
                 return kubernetesVersionsIn(config.spec.text());
+            },
+            stop);
+    }
+    Async<QString> tokenIssuer(std::stop_token stop) const override
+    {
+        return inspect<QString>(
+            talosresource::kMachineConfig,
+            u"v1alpha1"_s,
+            [](const TalosResource &config) -> Result<QString> {
+                return tokenIssuerIn(config.spec.text());
             },
             stop);
     }

@@ -12,7 +12,10 @@
 #include "backends/engine/upkeep/upkeep.h"
 #include "backends/lab/core/operations/outage.h"
 #include "backends/lab/core/operations/vmpower.h"
+#include "model/generate/talos/castlesettings.h"
+#include "model/generate/talos/tokenissuer.h"
 #include "model/plan/plandraft.h"
+#include "tests/backends/engine/hardware/smallcluster.h"
 #include "tests/backends/engine/health/livingstage.h"
 #include "tests/backends/engine/moment.h"
 #include "tests/support/await.h"
@@ -339,6 +342,46 @@ private Q_SLOTS:
         stage.universe.guests.mishaps.add(lab::Mishap::RegistryAway);
         const StageOutcome outcome = stage.run(Plan::Purpose::Deploy).value().value();
         CASTELLO_SAYS(everythingSaid(outcome), u"pull [Retrying]");
+    }
+
+    void growingBehindAVipKeepsTheTokenIssuer_data()
+    {
+        QTest::addColumn<QString>("talos");
+        QTest::newRow("arguments") << u"v1.13.9"_s;
+        QTest::newRow("a document") << u"v1.14.0"_s;
+    }
+
+    void growingBehindAVipKeepsTheTokenIssuer()
+    {
+        QFETCH(const QString, talos);
+        Castle castle = plainCastle(1, 1);
+        castle.versions.talos = talos;
+        const Castle grown = plainCastle(3, 1);
+        castle.cluster.endpoint = {{}, machinesOf(castle).first().address(), {}};
+        LivingStage stage(castle);
+        const QString issuer = clusterEndpointUrl(castle);
+        stage.castle.cluster.endpoint = grown.cluster.endpoint;
+        stage.castle.groups = grown.groups;
+        CASTELLO_SAYS(planOf(stage).noteTexts().join(u'\n'), u"the pods' tokens stay valid");
+        QCOMPARE(deployCompletely(stage), QString());
+        const ClusterPointer cluster = finish(stage, observe(stage.open(), {}, {})).value();
+        QCOMPARE(cluster->controlPlanes().size(), 3);
+        for (const Machine &machine : cluster->controlPlanes()) {
+            QCOMPARE(
+                finish(stage, cluster->runningTalos(machine)->tokenIssuer({})).value(), issuer);
+        }
+    }
+
+    void namesAChangedSubnet()
+    {
+        LivingStage stage(plainCastle(3));
+        Network &lan = stage.castle.networks.first();
+        lan.cidr = Cidr::parse(u"192.168.50.0/24").value();
+        lan.gateway = IpAddress::parse(u"192.168.50.1").value();
+        stage.castle.cluster.endpoint.vip = IpAddress::parse(u"192.168.50.150").value();
+        stage.castle.groups.first().addresses.first()
+            = AddressList::parse(u"192.168.50.151-192.168.50.155").value();
+        CASTELLO_SAYS(deployRefusal(stage), u"subnet has changed");
     }
 };
 
