@@ -190,9 +190,13 @@ void StatusLine::showHealth()
 {
     CastleMonitor &monitor = m_workspace->monitor;
     const bool hasFailed = monitor.phase() == CastleMonitor::Phase::Failed;
-    const int count = monitor.health()->attentionCount();
-    const HealthState state = hasFailed ? HealthState::Unknown : monitor.health()->worstState();
+    const int count = int(m_workspace->live.unplanned(monitor.health()->troubles()).size());
+    const bool isPlanned = count == 0 && monitor.health()->attentionCount() > 0;
+    const HealthState state = hasFailed ? HealthState::Unknown
+        : isPlanned                     ? HealthState::Progressing
+                                        : monitor.health()->worstState();
     m_health->setText(hasFailed ? tr("Health is unknown")
+            : isPlanned         ? tr("Changing as planned")
             : count > 0         ? tr("%n need(s) attention", nullptr, count)
                                 : toText(state));
     m_health->setIcon(healthIcon(state));

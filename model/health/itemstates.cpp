@@ -85,6 +85,13 @@ std::optional<ItemState> troubleAt(const ClusterSnapshot &seen, const QString &k
     return found == seen.troubles.cend() ? std::nullopt : std::optional(*found);
 }
 
+/// Whether the step is about a machine that exists before and after the run.
+bool isOfLastingMachine(const PlanProgress &progress, const Step &step)
+{
+    return step.machine
+        && progress.actions.value(step.machine->uuid, Action::NoOp) == Action::Update;
+}
+
 std::optional<ItemState> stateInRun(const PlanProgress &progress, const QString &key)
 {
     const QList<qsizetype> places = progress.stepsOf.value(key);
@@ -96,6 +103,10 @@ std::optional<ItemState> stateInRun(const PlanProgress &progress, const QString 
         const StepState state = progress.steps.value(step.id).state;
         if (state == StepState::Failed) {
             return ItemState::Failed;
+        }
+        if (state == StepState::Running && isOfLastingMachine(progress, step)
+            && (step.kind == StepKind::ShutDownVm || step.kind == StepKind::UpgradeTalos)) {
+            return ItemState::Rebooting;
         }
         isWorkedOn = isWorkedOn || state == StepState::Running;
         succeeded += state == StepState::Succeeded;
@@ -109,7 +120,8 @@ std::optional<ItemState> stateInRun(const PlanProgress &progress, const QString 
         return {}; // nothing yet, or the world was looked at since
     }
     if (succeeded < places.size()) {
-        return goes ? ItemState::Leaving : ItemState::Starting; // between two steps
+        const bool runs = isOfLastingMachine(progress, progress.plan->steps.at(places.first()));
+        return goes ? ItemState::Leaving : runs ? ItemState::Waiting : ItemState::Starting;
     }
     return goes ? ItemState::Gone : ItemState::Running;
 }
@@ -151,6 +163,10 @@ QString toText(ItemState state)
         return Text::tr("to be destroyed", "state of a machine");
     case ItemState::Working:
         return Text::tr("in progress", "state of a machine");
+    case ItemState::Rebooting:
+        return Text::tr("rebooting", "state of a machine");
+    case ItemState::Waiting:
+        return Text::tr("waiting for its turn", "state of a machine");
     case ItemState::Starting:
         return Text::tr("not ready", "state of a machine");
     case ItemState::Running:
@@ -266,6 +282,26 @@ PlanProgress::PlanProgress(Plan planned, const Castle &castle)
             itemOf.insert(step.id, item);
         }
     }
+}
+
+QList<HealthItem> unplannedTroubles(QList<HealthItem> troubles, const PlanProgress &progress)
+{
+    QStringList paths;
+    QStringList names;
+    for (const Step &step :
+        progress.isRunning &&progress.plan ? progress.plan->steps : QList<Step>()) {
+        if (isOfLastingMachine(progress, step)
+            && progress.steps.value(step.id).state == StepState::Running) {
+            paths.append(progress.itemOf.value(step.id));
+            names.append(step.subject);
+        }
+    }
+    troubles.removeIf([&](const HealthItem &item) {
+        const auto isPlanned = [&names](const QString &name) { return names.contains(name); };
+        return paths.contains(item.items.value(0))
+            || (!item.downMachines.isEmpty() && std::ranges::all_of(item.downMachines, isPlanned));
+    });
+    return troubles;
 }
 
 ItemState machineState(

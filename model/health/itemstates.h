@@ -21,6 +21,8 @@ enum class ItemState {
     Changing, ///< the plan updates or replaces it
     Leaving, ///< the plan takes it away
     Working, ///< a step of the run is at it now
+    Rebooting, ///< a step of the run stops or starts an existing machine
+    Waiting, ///< runs, between two of its steps
     Starting, ///< exists, and is not ready
     Running, ///< exists and is ready
     Drifted, ///< exists and differs from the castle
@@ -109,6 +111,11 @@ struct PlanProgress
     QHash<StepId, QString> itemOf;
     QSet<QString> untouched; ///< services that the plan only waits for
 };
+
+/// Removes the troubles that the running steps cause on purpose: those of a machine that is being
+/// drained or rebooted, and those that only such machines explain.
+[[nodiscard]] QList<HealthItem> unplannedTroubles(
+    QList<HealthItem> troubles, const PlanProgress &progress);
 
 /// The run decides first, then the plan, then health, then what the provider and Kubernetes say.
 [[nodiscard]] ItemState machineState(

@@ -21,6 +21,10 @@ StateLook lookOf(ItemState state)
         return {Mark::Minus, Tone::Error, true};
     case ItemState::Working:
         return {Mark::Spinner, Tone::Accent};
+    case ItemState::Rebooting:
+        return {Mark::Power, Tone::Accent};
+    case ItemState::Waiting:
+        return {Mark::Dots, Tone::Accent};
     case ItemState::Starting:
         return {Mark::HalfDisc, Tone::Accent};
     case ItemState::Running:

@@ -29,6 +29,8 @@ enum class Mark {
     Tilde,
     Minus,
     Spinner,
+    Power,
+    Dots,
     HalfDisc,
     Disc,
     Diamond,

@@ -75,6 +75,11 @@ public:
 
     [[nodiscard]] ItemState stateOf(const MachineId &machine) const;
     /// Of what Flux brings: a component, an application, Flux itself, the workloads repository.
+    /// The troubles that the running steps do not cause on purpose.
+    [[nodiscard]] QList<HealthItem> unplanned(const QList<HealthItem> &troubles) const
+    {
+        return unplannedTroubles(troubles, m_progress);
+    }
     [[nodiscard]] ItemState stateOfService(const QString &item) const;
     /// Of any item; nothing while its health is good or not known.
     [[nodiscard]] std::optional<ItemState> troubleOf(const QString &item) const;

@@ -44,15 +44,25 @@ inline void showEveryState(LiveState &live, const Castle &castle)
         }
         const QMap<ItemState, Action> actions {{ItemState::Planned, Action::Create},
             {ItemState::Changing, Action::Update},
+            {ItemState::Rebooting, Action::Update},
+            {ItemState::Waiting, Action::Update},
             {ItemState::Leaving, Action::Delete}};
         plan.machines.append(
             {machine.name, machine.id, actions.value(state, Action::NoOp), {}, {}, {}});
         Step step;
         step.id = u"create-vm/"_s + machine.name;
         step.machine = machine.id;
-        step.kind = state == ItemState::Gone ? StepKind::DestroyVm : StepKind::CreateVm;
+        step.kind = state == ItemState::Gone ? StepKind::DestroyVm
+            : state == ItemState::Rebooting  ? StepKind::ShutDownVm
+                                             : StepKind::CreateVm;
         plan.steps.append(step);
+        if (state == ItemState::Waiting) {
+            plan.steps.append(step);
+            plan.steps.last().id += u"/next"_s;
+        }
         const QMap<ItemState, StepState> steps {{ItemState::Working, StepState::Running},
+            {ItemState::Rebooting, StepState::Running},
+            {ItemState::Waiting, StepState::Succeeded},
             {ItemState::Failed, StepState::Failed},
             {ItemState::Gone, StepState::Succeeded}};
         if (steps.contains(state)) {

@@ -345,8 +345,9 @@ void CastleMonitor::forget()
 
 void CastleMonitor::publish(const std::optional<WorldView> &world)
 {
-    const QList<HealthItem> troubles
-        = m_phase == Phase::Watching && !isDestroying() ? m_health.troubles() : QList<HealthItem>();
+    const QList<HealthItem> troubles = m_phase == Phase::Watching && !isDestroying()
+        ? m_live->unplanned(m_health.troubles())
+        : QList<HealthItem>();
     ClusterSnapshot snapshot {world, troubleStates(troubles, m_castle), int(troubles.size())};
     snapshot.symptoms = troubleSymptoms(troubles);
     if (m_phase == Phase::Watching) {

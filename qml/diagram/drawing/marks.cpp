@@ -94,6 +94,13 @@ Figure figureOf(CanvasLook::Mark mark, double angle)
     }
     case Mark::Spinner:
         return {.stroked = arc(8, 8, 5.2, 90 - angle, -270), .width = 2.6};
+    case Mark::Power: {
+        QPainterPath sign = arc(8, 8.5, 5.2, 130, 280);
+        sign.addPath(lines({{8, 1.5, 8, 8}}));
+        return {.stroked = sign, .width = 2};
+    }
+    case Mark::Dots:
+        return {circle(2.5, 8, 2) + circle(8, 8, 2) + circle(13.5, 8, 2)};
     case Mark::HalfDisc:
         return {arc(8, 8, 5, 90, 180), circle(8, 8, 5), 2};
     case Mark::Triangle:

@@ -316,15 +316,15 @@ void TestCanvas::everyStateHasItsSign()
     QFETCH(Theme::Scheme, scheme);
     Theme::instance()->setScheme(scheme);
     CanvasStage stage(sampleCastleText());
-    stage.widget.resize(1900, 900); // for a legend with twelve entries
-    stage.model.stepGroup(u"groups.worker"_s, 8);
+    stage.widget.resize(2200, 900); // for a legend with fourteen entries
+    stage.model.stepGroup(u"groups.worker"_s, 10);
     stage.model.stepGroup(u"groups.controlplane"_s, 1);
     showEveryState(stage.live, stage.session.castle());
     stage.model.update();
     stage.model.zoomToFit();
     stage.selection.select(kWorker);
     stage.widget.show();
-    QCOMPARE(stage.model.legend().size(), 12); // all but drawn and drifted
+    QCOMPARE(stage.model.legend().size(), 14); // all but drawn and drifted
     QVERIFY(stage.item(u"legend"_s)->isVisible());
     const QImage image = stage.widget.grab().toImage();
     QVERIFY(!image.isNull());

@@ -56,6 +56,7 @@ private Q_SLOTS:
     void tellsWhichMachineHasChanged();
     void servicesFollowFlux();
     void isReadyWhenItsStepsAreDone();
+    void waitsForItsTurnAndReboots();
     void isGoneUntilTheRunEnds();
     void servicesGoWithTheLastMachine();
     void whatIsReplacedIsNotGone();
@@ -201,6 +202,27 @@ void TestLiveState::isReadyWhenItsStepsAreDone()
     QCOMPARE(live.stateOf(kWorker), ItemState::Running);
     live.endRun();
     QCOMPARE(live.stateOf(kWorker), ItemState::Drawn); // from here on what was seen counts
+}
+
+void TestLiveState::waitsForItsTurnAndReboots()
+{
+    Plan plan = planWith(Action::Update);
+    plan.steps[0].kind = StepKind::PullInstaller;
+    plan.steps[1].kind = StepKind::UpgradeTalos;
+    plan.steps[1].subject = u"worker-1"_s;
+    HealthItem pods {HealthKind::Workload, u"blog/blog"_s};
+    pods.downMachines = {u"worker-1"_s};
+    LiveState live;
+    live.setPlan(plan);
+    live.beginRun();
+    live.handle({plan.steps.at(0).id, StepState::Succeeded, {}, {}, {}});
+    QCOMPARE(live.stateOf(kWorker), ItemState::Waiting);
+    QCOMPARE(live.unplanned({pods}).size(), 1);
+    live.handle({plan.steps.at(1).id, StepState::Running, {}, {}, {}});
+    QCOMPARE(live.stateOf(kWorker), ItemState::Rebooting);
+    QCOMPARE(live.unplanned({pods}).size(), 0);
+    pods.downMachines.append(u"worker-2"_s);
+    QCOMPARE(live.unplanned({pods}).size(), 1);
 }
 
 void TestLiveState::isGoneUntilTheRunEnds()
