@@ -83,6 +83,11 @@ std::optional<Place> RunController::placeOfUnfinishedRun() const
     return {};
 }
 
+bool RunController::isRunElsewhere(Place place) const
+{
+    return Journal::isInUse(journalFolderAt(d->access.castle(), place));
+}
+
 std::optional<Plan::Purpose> RunController::unfinishedPurpose() const
 {
     return d->unfinished;

@@ -51,6 +51,8 @@ public:
     /// Where the last run of the open castle did not come to its end: this place, or else its own
     /// providers; nothing = nowhere.
     [[nodiscard]] std::optional<Place> placeOfUnfinishedRun() const;
+    /// Whether a living process holds the castle's journal at this place.
+    [[nodiscard]] bool isRunElsewhere(Place place) const;
     [[nodiscard]] std::optional<Plan::Purpose> unfinishedPurpose() const;
     /// Whether runEnded() last told about the open castle at this place. Else what it offers, to
     /// try again or to resume, would be done to another.

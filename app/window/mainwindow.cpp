@@ -33,6 +33,7 @@
 #include <QScreen>
 #include <QStackedWidget>
 #include <QStatusBar>
+#include <QTimer>
 #include <QVBoxLayout>
 
 namespace castello {
@@ -146,6 +147,7 @@ void MainWindow::connectParts()
         showWorkbench();
     });
     connect(m_files, &FileCommands::opened, m_guard, &FileGuard::adopt);
+    connect(m_files, &FileCommands::opened, this, &MainWindow::restoreTarget);
     connect(m_files, &FileCommands::opened, this, &MainWindow::offerToResume);
     connect(m_files, &FileCommands::sampleOpened, this, &MainWindow::offerToRehearse);
     connect(m_workbench->canvas()->viewModel(),
@@ -238,14 +240,15 @@ void MainWindow::begin(const QString &file)
 
 bool MainWindow::openLast()
 {
-    const LastCastle last = m_settings.lastCastle();
-    if (!QFileInfo::exists(last.file) || !openFile(last.file)) {
-        return false;
-    }
-    if (m_workspace.access.obstacleAt(last.place).isEmpty()) {
-        m_workspace.access.setPlace(last.place);
-    }
-    return true;
+    const QString file = m_settings.lastCastle().file;
+    return QFileInfo::exists(file) && openFile(file);
+}
+
+void MainWindow::restoreTarget()
+{
+    const Place place = m_settings.placeOf(m_files->origin());
+    m_workspace.access.setPlace(
+        m_workspace.access.obstacleAt(place).isEmpty() ? place : Place::Lab);
 }
 
 // Not when the window closes: one that is killed has no time for it.
@@ -413,7 +416,16 @@ void MainWindow::offerToResume()
     m_messages->dismiss(u"runOutcome"_s); // of the castle or the place before
     m_messages->dismiss(u"unfinishedRun"_s);
     const auto place = m_workspace.run.placeOfUnfinishedRun();
-    if (place && !m_workspace.run.isBusy()) { // else it may be the one that is on
+    if (!place || m_workspace.run.isBusy()) { // it may be this window's own run
+        return;
+    }
+    if (m_workspace.run.isRunElsewhere(*place)) {
+        m_messages->post({u"unfinishedRun"_s,
+            Message::Kind::Information,
+            tr("Another window or a terminal is changing this castle's cluster."),
+            {}});
+        followRunElsewhere(*place);
+    } else {
         m_messages->post({u"unfinishedRun"_s,
             Message::Kind::Warning,
             *place == Place::Lab
@@ -427,6 +439,15 @@ void MainWindow::offerToResume()
                   followMessage(u"run.resume"_s);
               }}}});
     }
+}
+
+void MainWindow::followRunElsewhere(Place place)
+{
+    QTimer::singleShot(std::chrono::seconds(1), this, [this, place] {
+        if (!m_workspace.run.isBusy()) {
+            m_workspace.run.isRunElsewhere(place) ? followRunElsewhere(place) : offerToResume();
+        }
+    });
 }
 
 void MainWindow::followMessage(const QString &command)

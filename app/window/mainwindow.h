@@ -76,8 +76,11 @@ private:
     /// False when there is none, or it cannot be opened any more.
     [[nodiscard]] bool openLast();
     void rememberCastle();
+    void restoreTarget();
     void offerToRehearse();
     void offerToResume();
+    /// Updates that offer when the other process ends.
+    void followRunElsewhere(Place place);
     /// Does what a message offers, or says why that cannot be done now.
     void followMessage(const QString &command);
     void showTitle();

@@ -81,6 +81,13 @@ std::optional<Plan::Purpose> Journal::unfinishedPurpose(const QString &folder)
     return journal.m_isUnfinished ? std::optional(journal.m_purpose) : std::nullopt;
 }
 
+bool Journal::isInUse(const QString &folder)
+{
+    Journal journal(folder, nullptr);
+    return QFile::exists(journal.m_lock.fileName()) && !journal.m_lock.tryLock(0)
+        && journal.m_lock.error() == QLockFile::LockFailedError;
+}
+
 void Journal::replayFile()
 {
     QFile file(currentPath());

@@ -33,6 +33,9 @@ public:
     [[nodiscard]] static QList<JournalFact> readOpenFacts(const QString &folder);
     /// What the last run was for when it did not come to its end, without taking the lock.
     [[nodiscard]] static std::optional<Plan::Purpose> unfinishedPurpose(const QString &folder);
+    /// Whether a living process holds the lock.
+    [[nodiscard]] static bool isInUse(const QString &folder);
+
     Journal(const Journal &) = delete;
     Journal &operator=(const Journal &) = delete;
 

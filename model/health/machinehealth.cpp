@@ -80,7 +80,10 @@ HealthItem hostItem(
     std::ranges::transform(machines, std::back_inserter(names), &InspectedMachine::name);
     const bool doesAnyAnswer = std::ranges::any_of(
         machines, [](const InspectedMachine &it) { return !it.services.isEmpty(); });
-    if (!doesAnyAnswer) {
+    // A server that accepted the connection has power, however slowly it answers.
+    const bool isSlow
+        = isUnseen && seen.providerTroubles.constFind(host.provider)->code == ErrorCode::Timeout;
+    if (!doesAnyAnswer && !isSlow) {
         item.set(State::Failed,
             u"Offline"_s,
             {},
@@ -94,7 +97,7 @@ HealthItem hostItem(
             {},
             {Text::tr("The provider reports no status for this host."),
                 Text::tr("Fix the problem reported for the provider first.")});
-        item.consequence = Text::tr("The host's machines stay up.");
+        item.consequence = doesAnyAnswer ? Text::tr("The host's machines stay up.") : QString();
     } else {
         item.set(State::Degraded,
             u"CutOff"_s,

@@ -111,7 +111,8 @@ BackupSummary backupSummaryOf(const QList<HealthItem> &items)
 {
     BackupSummary summary;
     for (const HealthItem &item : items) {
-        if (item.kind != HealthKind::Volume || !item.type.isEmpty()) {
+        // A volume without a PVC has no namespace in its name, and is never restored.
+        if (item.kind != HealthKind::Volume || !item.type.isEmpty() || !item.name.contains(u'/')) {
             continue;
         }
         summary.volumes.append(item.name);

@@ -102,7 +102,13 @@ void addMachineEdits(const Castle &before, const Castle &after, const LiveState 
     for (const Machine &machine : machinesOf(after)) {
         const ObservedMachine seen = live.world()->world.machines.value(machine.id);
         if (!unwanted.removeOne(machine.id)) {
-            if (!live.troubleOf(machinePath(machine))) { // else its host may only be away
+            // Health may recover from an outage before the VMs are read again.
+            const bool mayBeHidden = std::ranges::any_of(
+                live.world()->world.vms, [&machine](const ObservedVm &vm) {
+                    return !vm.trouble.isEmpty()
+                        && (vm.name.isEmpty() ? vm.host == machine.host : vm.name == machine.name);
+                });
+            if (!mayBeHidden && !live.troubleOf(machinePath(machine))) {
                 edits[machinePath(machine)] = {ItemState::Planned, machine.name};
             }
         } else if (migrations.contains(machine.id)) {

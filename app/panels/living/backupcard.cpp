@@ -51,7 +51,12 @@ QWidget *newBackupCard(Workspace *workspace, QAction *backUp, QAction *restore)
         mark->setIcon(toneIcon(count == 0   ? Tone::Neutral
                 : backups.backedUp == count ? Tone::Ok
                                             : Tone::Warning));
-        age->setText(count == 0 ? Text::tr("No Longhorn volumes were found.")
+        const bool isRead = std::ranges::any_of(health.items(), [](const HealthItem &item) {
+            return item.kind == HealthKind::KubernetesApi && item.state < HealthState::Unknown;
+        });
+        age->setText(count == 0 && !isRead
+                ? Text::tr("Backups are unknown until Kubernetes responds.")
+                : count == 0 ? Text::tr("No Longhorn volumes were found.")
                 : backups.backedUp == 0
                 ? Text::tr("No backup yet: %1").arg(someOf(backups.unprotected))
                 : Text::tr("Last backup %1, for %2 of %n volume(s)", nullptr, count)

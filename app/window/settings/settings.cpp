@@ -109,8 +109,25 @@ LastCastle Settings::lastCastle() const
     return {m_file.value("lastFile").toString(), isAtProviders ? Place::Providers : Place::Lab};
 }
 
+Place Settings::placeOf(const QString &file) const
+{
+    if (const LastCastle last = lastCastle(); last.file == file) {
+        return file.isEmpty() ? Place::Lab : last.place;
+    }
+    return m_file.value("filesAtProviders").toStringList().contains(file) ? Place::Providers
+                                                                          : Place::Lab;
+}
+
 void Settings::setLastCastle(const LastCastle &castle)
 {
+    if (const LastCastle last = lastCastle(); last.file != castle.file && !last.file.isEmpty()) {
+        QStringList files = m_file.value("filesAtProviders").toStringList();
+        files.removeAll(last.file);
+        if (last.place == Place::Providers) {
+            files.append(last.file);
+        }
+        m_file.setValue("filesAtProviders", files);
+    }
     m_file.setValue("lastFile", castle.file);
     m_file.setValue("lastPlace", castle.place == Place::Providers ? kProviders : "lab"_L1);
 }

@@ -56,6 +56,8 @@ public:
 
     [[nodiscard]] LastCastle lastCastle() const;
     void setLastCastle(const LastCastle &castle);
+    /// The target that this file had last; the lab for a file that is not known.
+    [[nodiscard]] Place placeOf(const QString &file) const;
 
     /// The identity of the sample while it is only rehearsed: the same at every start, so that its
     /// machines and a run that did not end are found again.

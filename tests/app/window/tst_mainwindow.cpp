@@ -49,6 +49,7 @@ private Q_SLOTS:
     void withoutACastleTheWelcomePageIsThere();
     void theLastCastleIsOpenedAgain();
     void theLastCastleIsOpenedAgainAfterAKill();
+    void eachCastleKeepsItsTarget();
     void theSampleIsOpenedAgain();
     void anEmptyFileIsOpenedAgain();
     void theEmptyCanvasOffersTheSample();
@@ -209,6 +210,20 @@ void TestMainWindow::theLastCastleIsOpenedAgainAfterAKill()
     m_stage->window->begin({});
     QCOMPARE(m_stage->window->workspace()->session.path(), path);
     QVERIFY(m_stage->window->workspace()->access.place() == Place::Providers);
+}
+
+void TestMainWindow::eachCastleKeepsItsTarget()
+{
+    const QString path = m_stage->open(test::sampleCastleText().replace(
+        "name: tazlab", "name: tazlab\n  id: 0b9de0a8-6f0a-4b5e-9a53-0f6c3b1f7a11"));
+    const QString other = m_stage->home.filePath(u"other.castle.yaml"_s);
+    QVERIFY(QFile::copy(path, other));
+    SiteAccess &access = m_stage->window->workspace()->access;
+    access.setPlace(Place::Providers);
+    QVERIFY(m_stage->window->openFile(other));
+    QVERIFY(access.place() == Place::Lab);
+    QVERIFY(m_stage->window->openFile(path));
+    QVERIFY(access.place() == Place::Providers);
 }
 
 void TestMainWindow::theSampleIsOpenedAgain()

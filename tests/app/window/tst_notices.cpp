@@ -224,11 +224,13 @@ void TestNotices::aRunThatDidNotEndAtTheProvidersIsResumedThere()
         "name: tazlab", "name: tazlab\n  id: 0b9de0a8-6f0a-4b5e-9a53-0f6c3b1f7a11");
     const auto castle = CastleDocument::fromText(text).castle();
     const SystemClock clock;
-    const auto journal = Journal::open(journalFolderAt(*castle, Place::Providers), &clock);
+    auto journal = Journal::open(journalFolderAt(*castle, Place::Providers), &clock);
     QVERIFY(journal && (*journal)->beginRun({}));
     const RunController &run = m_stage->window->workspace()->run;
     QVERIFY(run.access().place() == Place::Lab && !m_stage->open(text).isEmpty());
-    QVERIFY(said(u"unfinishedRun"_s).contains("on its real providers"_L1));
+    QVERIFY(said(u"unfinishedRun"_s).contains("Another window or a terminal"_L1));
+    journal->reset();
+    QTRY_VERIFY(said(u"unfinishedRun"_s).contains("on its real providers"_L1));
     click(u"resumeNow"_s);
     QVERIFY(run.access().place() == Place::Providers);
 }

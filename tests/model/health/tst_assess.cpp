@@ -311,6 +311,19 @@ private Q_SLOTS:
         CASTELLO_SAYS(oak.textsAt(0).at(1), u"(25%)");
         QCOMPARE(usageFromJson(toJson(oak)), oak);
     }
+
+    void aSlowProviderIsNoOutageOfItsHosts()
+    {
+        ObservedCastle seen = atNoon();
+        InspectedMachine &machine = seen.machines.first();
+        machine.host = {u"home"_s, u"pve"_s};
+        machine.services.clear();
+        seen.providerTroubles.insert(u"home"_s, {ErrorCode::Timeout, u"slow"_s, {}, {}});
+        const QList<HealthItem> items = assessHealth(seen);
+        const auto host = std::ranges::find(items, HealthKind::Host, &HealthItem::kind);
+        QVERIFY(host != items.end());
+        QCOMPARE(host->state, HealthState::Unknown);
+    }
 };
 
 QTEST_GUILESS_MAIN(TestAssess)

@@ -77,8 +77,9 @@ private Q_SLOTS:
         const QDateTime now = QDateTime::fromSecsSinceEpoch(1'800'000'000);
         QList<HealthItem> items;
         for (const int minutes : {5, 50, 20}) {
-            items.append(
-                {.kind = HealthKind::Volume, .name = {}, .lastBackup = now.addSecs(-60 * minutes)});
+            items.append({.kind = HealthKind::Volume,
+                .name = u"a/b"_s,
+                .lastBackup = now.addSecs(-60 * minutes)});
         }
         QCOMPARE(healthPhrases(items, now), QStringList {u"backup 50 min ago"_s});
         items.last().lastBackup = {};
@@ -92,6 +93,15 @@ private Q_SLOTS:
                 .name = u"flux-system/source-controller"_s,
                 .state = HealthState::Failed}};
         QCOMPARE(healthPhrases(items, {}), QStringList {u"Flux: failed"_s});
+    }
+
+    void aVolumeWithoutAPvcDoesNotAgeTheBackups()
+    {
+        HealthItem used {HealthKind::Volume, u"wiki/data"_s};
+        HealthItem replaced {HealthKind::Volume, u"pvc-e49a13be"_s};
+        used.lastBackup = QDateTime::fromSecsSinceEpoch(90'000);
+        replaced.lastBackup = QDateTime::fromSecsSinceEpoch(1'000);
+        QCOMPARE(backupSummaryOf({used, replaced}).oldest, used.lastBackup);
     }
 };
 

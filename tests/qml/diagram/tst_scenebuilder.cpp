@@ -105,6 +105,7 @@ private Q_SLOTS:
     void sameInputSameScene();
     void aMachineIsDrawnWhereItRuns();
     void editsAreMarkedWithoutAPlan();
+    void anUnreadVmIsNoPendingEdit();
     void survivalFollowsThePlacement();
     void aSmallEditMovesLittle();
     void aReleasedLayoutGivesATidyPicture();
@@ -406,6 +407,17 @@ void TestSceneBuilder::aMachineIsDrawnWhereItRuns()
     QCOMPARE(machine.state, ItemState::Running); // no deploy would change it
     QCOMPARE(machine.problem, CanvasLook::Problem::Warning);
     QVERIFY(itemTip(machine).contains(u"places it on pve2"));
+}
+
+void TestSceneBuilder::anUnreadVmIsNoPendingEdit()
+{
+    Picture picture;
+    deploy(picture);
+    WorldView view = *picture.live.world();
+    view.world.vms = {view.ownership.ours.take(machinesOf(picture.castle).first().id)};
+    view.world.vms.first().trouble = u"its host is offline"_s;
+    picture.live.publish({view});
+    QVERIFY(pendingEdits(picture.castle, picture.live).isEmpty());
 }
 
 void TestSceneBuilder::editsAreMarkedWithoutAPlan()
