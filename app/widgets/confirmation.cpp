@@ -4,6 +4,7 @@
 
 #include "qml/theme/theme.h"
 
+#include <QLabel>
 #include <QPushButton>
 
 namespace castello {
@@ -42,6 +43,12 @@ QMessageBox *makeQuestion(
     box->setInformativeText(explanation);
     const int gap = Theme::instance()->wideGap();
     box->setContentsMargins(gap, gap, gap, 0);
+    // With an explanation, QMessageBox ignores the question's width, and cuts off a long one.
+    if (auto *label = box->findChild<QLabel *>(QStringLiteral("qt_msgbox_label"))) {
+        constexpr int kWidest = 560; // above the width from which it wraps the question
+        label->ensurePolished();
+        label->setMinimumWidth(std::min(label->sizeHint().width(), kWidest));
+    }
     return box;
 }
 

@@ -49,12 +49,13 @@ Item {
 
     // Below the last connector, so that it covers neither the connector nor the item's text.
     Chip {
-        readonly property point connector: root.toView(root.connectors[root.connectors.length - 1] ?? Qt.point(0, 0))
+        readonly property point connector: root.toView(last)
+        readonly property point last: root.connectors[root.connectors.length - 1] ?? Qt.point(0, 0)
 
         height: connectorHint.implicitHeight + 4
         visible: root.connectors.length > 0
         width: connectorHint.implicitWidth + 12
-        x: Math.min(connector.x + 8, root.width - width - 4)
+        x: root.canvas.isLeftConnector(last) ? connector.x - width - 8 : Math.min(connector.x + 8, root.width - width - 4)
         y: connector.y + 8
 
         CanvasText {

@@ -32,7 +32,7 @@ networks:
     gateway: 192.168.1.1
     dns: [192.168.1.1]
     dhcpRange: 192.168.1.20-192.168.1.149 # Castello assigns no address in this range
-  storage:
+  storage: # carries traffic only once components.longhorn.network names it
     cidr: 10.20.0.0/24
     vlan: 20
 

@@ -177,7 +177,15 @@ void CanvasView::contextMenuEvent(QContextMenuEvent *event)
     menu->setToolTipsVisible(true);
     menu->addActions(m_livingCommands());
     menu->addSeparator();
-    menu->addActions(actions());
+    // Commands for machines say nothing useful about another kind of item.
+    const auto kind = itemKindAt(m_viewModel.selection()->current());
+    const bool isOther = !m_viewModel.selection()->current().isEmpty() && kind != ItemKind::Group
+        && kind != ItemKind::Machine;
+    QList<QAction *> offered = actions();
+    offered.removeIf([isOther](const QAction *action) {
+        return isOther && action->property("needsMachines").toBool();
+    });
+    menu->addActions(offered);
     menu->popup(event->globalPos());
 }
 

@@ -33,21 +33,54 @@ public:
     FixButton(const QString &text, QWidget *parent)
         : QPushButton(text, parent)
     {
-        setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Fixed); // may be smaller than its text
+        QSizePolicy policy(QSizePolicy::Preferred, QSizePolicy::Preferred);
+        policy.setHeightForWidth(true);
+        setSizePolicy(policy);
     }
+
+    [[nodiscard]] int heightForWidth(int width) const override
+    {
+        return sizeFor(linesFor(width).join(u'\n')).height();
+    }
+
+    [[nodiscard]] QSize sizeHint() const override { return sizeFor(text()); }
 
     [[nodiscard]] QSize minimumSizeHint() const override
     {
         constexpr int kMinimumWidth = 64;
-        return {kMinimumWidth, QPushButton::minimumSizeHint().height()};
+        return {kMinimumWidth, sizeHint().height()};
     }
 
 protected:
     void initStyleOption(QStyleOptionButton *option) const override
     {
         QPushButton::initStyleOption(option);
-        const QRect room = style()->subElementRect(QStyle::SE_PushButtonContents, option, this);
-        option->text = fontMetrics().elidedText(option->text, Qt::ElideRight, room.width());
+        option->text = linesFor(width()).join(u'\n');
+    }
+
+private:
+    [[nodiscard]] QSize sizeFor(const QString &label) const
+    {
+        ensurePolished();
+        QStyleOptionButton option;
+        QPushButton::initStyleOption(&option);
+        return style()->sizeFromContents(
+            QStyle::CT_PushButton, &option, fontMetrics().size(Qt::TextShowMnemonic, label), this);
+    }
+
+    [[nodiscard]] QStringList linesFor(int width) const
+    {
+        const QFontMetrics metrics = fontMetrics();
+        const int room = width - (sizeHint().width() - metrics.horizontalAdvance(text()));
+        QStringList lines;
+        for (const QString &word : text().split(u' ')) {
+            if (lines.isEmpty() || metrics.horizontalAdvance(lines.last() + u' ' + word) > room) {
+                lines.append(metrics.elidedText(word, Qt::ElideMiddle, room));
+            } else {
+                lines.last() += u' ' + word;
+            }
+        }
+        return lines;
     }
 };
 

@@ -26,7 +26,7 @@ TextPanel::TextPanel(Workspace *workspace, QWidget *parent)
     : QWidget(parent)
     , m_workspace(workspace)
     , m_editor(new TextEditor(this))
-    , m_status(new ElidedLabel(this))
+    , m_status(new QLabel(this))
     , m_place(new QLabel(this))
 {
     m_editor->setObjectName(u"textEditor"_s);
@@ -35,6 +35,8 @@ TextPanel::TextPanel(Workspace *workspace, QWidget *parent)
         tr("Tab indents. To leave the editor, press Escape, then Tab."));
     m_status->setObjectName(u"textStatus"_s);
     m_status->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
+    m_status->setTextFormat(Qt::PlainText);
+    m_status->setWordWrap(true); // the remedy comes last
     m_place->setObjectName(u"textPlace"_s);
     auto *line = new QHBoxLayout;
     line->setContentsMargins(12, 4, 12, 4);
@@ -114,7 +116,7 @@ void TextPanel::showStatus()
                                        .arg(std::max(1, first->position.line))
                                        .arg(first->summary)
                                  : QString());
-    m_status->setToolTip(m_status->text());
+
     QPalette colors = m_status->palette();
     colors.setColor(QPalette::WindowText, Theme::instance()->warning());
     m_status->setPalette(colors);

@@ -156,6 +156,7 @@ void CanvasCommands::followSelection()
     const QString needsItem = path.isEmpty() ? tr("Select something first") : QString();
     for (const QString &id : {u"edit.countUp"_s, u"edit.countDown"_s, u"edit.place"_s}) {
         setObstacle(m_actions->action(id), needsGroup);
+        m_actions->action(id)->setProperty("needsMachines", true); // for the context menu
     }
     setObstacle(m_actions->action(u"edit.connect"_s),
         isLinkable(path)

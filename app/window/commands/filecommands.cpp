@@ -81,7 +81,7 @@ void FileCommands::addCommands()
         tr("New from the sa&mple"),
         tr("Opens a copy of the sample castle, ready to rehearse"),
         Qt::CTRL | Qt::SHIFT | Qt::Key_N,
-        [this] { whenSafe([this] { openSample(); }); });
+        [this] { whenSafe([this] { openBuiltIn(exampleFile(kFirstExample)); }); });
     add(u"file.open"_s, tr("&Open…"), tr("Opens a castle file"), QKeySequence::Open, [this] {
         whenSafe([this] { askForFile(); });
     });

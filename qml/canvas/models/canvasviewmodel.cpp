@@ -128,6 +128,13 @@ QList<QPointF> CanvasViewModel::connectorsNear(const QPointF &scene) const
                                                                   : QList<QPointF>();
 }
 
+bool CanvasViewModel::isLeftConnector(const QPointF &connector) const
+{
+    const Scene all = scene();
+    const CanvasItem *item = connectorUnder(all, connector, 1);
+    return item != nullptr && connector.x() <= item->area.left();
+}
+
 void CanvasViewModel::clickAt(const QPointF &scene, Qt::KeyboardModifiers modifiers)
 {
     if (const QString line = lineAt(scene); !line.isEmpty()) {

@@ -94,6 +94,7 @@ public:
     Q_INVOKABLE [[nodiscard]] QString tipAt(const QPointF &scene) const;
     /// Where a line can start at the item under the pointer.
     Q_INVOKABLE [[nodiscard]] QList<QPointF> connectorsNear(const QPointF &scene) const;
+    Q_INVOKABLE [[nodiscard]] bool isLeftConnector(const QPointF &connector) const;
     /// The path of the line at a point; empty if there is none.
     [[nodiscard]] QString lineAt(const QPointF &scene) const;
 

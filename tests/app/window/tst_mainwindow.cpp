@@ -190,7 +190,7 @@ void TestMainWindow::withoutACastleTheWelcomePageIsThere()
     QTest::mouseClick(
         m_stage->window->findChild<QAbstractButton *>(u"rehearseButton"_s), Qt::LeftButton);
     QVERIFY(m_stage->window->findChild<Workbench *>()->isVisible());
-    QCOMPARE(m_stage->window->workspace()->session.castle().name, u"tazlab"_s);
+    QCOMPARE(m_stage->window->workspace()->session.castle().name, u"homelab"_s);
 }
 
 void TestMainWindow::theLastCastleIsOpenedAgain()

@@ -2,8 +2,10 @@
 // SPDX-License-Identifier: Apache-2.0
 // What a walk through the window stumbles over: things cut off, moved or left unsaid.
 #include "app/panels/canvas/canvasview.h"
+#include "app/panels/inspector/findingcard.h"
 #include "app/panels/inspector/inspectorfacts.h"
 #include "app/widgets/codeview.h"
+#include "app/widgets/confirmation.h"
 #include "app/widgets/findbar.h"
 #include "app/widgets/messagearea.h"
 #include "app/widgets/style/appstyle.h"
@@ -11,6 +13,7 @@
 #include "app/window/commandpalette/commandpalette.h"
 #include "app/window/commandpalette/findables.h"
 #include "model/plan/planner.h"
+#include "qml/canvas/models/examples.h"
 #include "tests/support/madeupnews.h"
 #include "tests/support/panels.h"
 #include "tests/support/sample.h"
@@ -22,6 +25,7 @@
 #include <QComboBox>
 #include <QLabel>
 #include <QLineEdit>
+#include <QMessageBox>
 #include <QPushButton>
 #include <QScrollArea>
 #include <QScrollBar>
@@ -284,6 +288,34 @@ private Q_SLOTS:
             {u"now.cluster.log"_s, u"now.drill.crash"_s, u"inspectorAdvanced"_s}) {
             QVERIFY2(reached.contains(name), qPrintable(reached.join(u' ')));
         }
+    }
+
+    void aLongQuestionIsShownWhole()
+    {
+        const QString text
+            = u"Restore wiki/data to the backup of 31 Dec 2026 14:51:10, in the simulated lab?"_s;
+        for (qsizetype size = 40; size <= text.size(); size += 2) {
+            QMessageBox *box = makeQuestion(m_stage->window.get(), {}, text.first(size), u"Why."_s);
+            box->show();
+            const auto *label = box->findChild<QLabel *>(u"qt_msgbox_label"_s);
+            QVERIFY(label->wordWrap() || label->width() >= label->sizeHint().width());
+            box->close();
+        }
+    }
+
+    void aLongFixWrapsInItsButton()
+    {
+        Diagnostic finding;
+        finding.fix = DocumentChange {u"Set the machine count of control planes to three"_s, {}};
+        const FindingCard card(finding, nullptr);
+        const auto *button = card.findChild<QPushButton *>();
+        QCOMPARE_GT(button->heightForWidth(150), button->heightForWidth(1000));
+    }
+
+    void theSampleCommandOpensTheFirstExample()
+    {
+        command(u"file.newFromSample"_s)->trigger();
+        QCOMPARE(workspace().session.castle().name, kFirstExample);
     }
 };
 
