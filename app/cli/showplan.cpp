@@ -32,7 +32,13 @@ QString mark(Action action)
 QString attributeText(const AttributeChange &change)
 {
     if (change.attribute == "changedSettings"_L1) {
-        return Text::tr("machine config: changed values in %1").arg(change.after);
+        constexpr int kMostNamed = 12; // a new contract changes about 90
+        QStringList keys = change.after.split(u", "_s);
+        if (const auto more = int(keys.size()) - kMostNamed; more > 0) {
+            keys.resize(kMostNamed);
+            keys.last() += u' ' + Text::tr("and %n more", nullptr, more);
+        }
+        return Text::tr("machine config: changed values in %1").arg(keys.join(u", "_s));
     }
     if (change.before.isEmpty()) {
         return u"%1 = %2"_s.arg(change.attribute, change.after);

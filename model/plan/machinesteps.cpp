@@ -134,6 +134,9 @@ MachineChange changeOf(const PlanDraft &draft, const Machine &machine)
         change.action = Action::Create;
         change.attributes
             = draft.plannerOf(draft.places.value(machine.id).host).attributesOf(draft, machine);
+        if (vm != nullptr) {
+            change.reason = Text::tr("its VM already exists, and is only completed");
+        }
         if (vm != nullptr && draft.has(stepId(StepKind::StopVm, machine.name))) {
             change.action = Action::Update;
             change.attributes = differences;

@@ -66,6 +66,9 @@ QString servicesSentence(const Plan &plan)
                 : Text::tr("Flux reconciles %1").arg(parts.join(", "_L1)),
             hasStepOf(plan, StepKind::RemoveLonghorn) ? Text::tr("Longhorn is uninstalled")
                                                       : QString(),
+            hasStepOf(plan, StepKind::AwaitControlPlane) && hasStepOf(plan, StepKind::UpdateConfig)
+                ? Text::tr("the Kubernetes API server may restart")
+                : QString(),
             deletesFiles(plan) ? Text::tr("resources deleted from Git are pruned") : QString()},
         plan.files.isEmpty() ? Text::tr("no change") : Text::tr("Flux applies the changes in Git"));
 }

@@ -72,7 +72,12 @@ Async<void> lookAtTasks(LookoutPointer lookout, QDateTime since, std::stop_token
             // An earlier VM may have had the same id. The provider's clock may be a little behind.
             constexpr int kClockSkewSeconds = 60;
             const auto vm = byVm.value(task.subject).vm;
-            if (task.subject.isEmpty()
+            // Transfers have no subject, so those from after this castle's VMs belong to another.
+            const bool isTransfer = task.type == u"imgcopy" || task.type == u"download";
+            const auto isNewer = [&task](const InspectedMachine &it) {
+                return oldestCreation({*it.vm}) >= task.startedAt;
+            };
+            if ((task.subject.isEmpty() && (!isTransfer || std::ranges::any_of(byVm, isNewer)))
                 || (vm && task.startedAt.addSecs(kClockSkewSeconds) >= oldestCreation({*vm}))) {
                 const InspectedMachine about = byVm.value(
                     task.subject, {task.host.toString(), {hostPath(task.host)}, false, task.host});
