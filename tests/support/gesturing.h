@@ -24,17 +24,12 @@ public:
     /// Whether the change was done and the text still reads as a castle.
     [[nodiscard]] bool change(const DocumentChange &change)
     {
-        QList<DocumentEdit> edits;
-        for (const PathEdit &edit : change.edits) {
-            auto done
-                = edit.yaml ? m_document.set(edit.path, *edit.yaml) : m_document.remove(edit.path);
-            if (!done) {
-                qWarning("%s: %s", qPrintable(edit.path), qPrintable(done.error().toString()));
-                return false;
-            }
-            edits.append(*std::move(done));
+        const auto edits = m_document.change(change);
+        if (!edits) {
+            qWarning("%s: %s", qPrintable(change.name), qPrintable(edits.error().toString()));
+            return false;
         }
-        m_steps.append(edits);
+        m_steps.append(*edits);
         return m_document.castle().has_value() && !change.name.isEmpty();
     }
     [[nodiscard]] bool change(const Result<DocumentChange> &change)

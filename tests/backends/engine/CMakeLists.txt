@@ -37,6 +37,7 @@ castello_add_test(tst_talosways LINK castello_test_castlestage)
 castello_add_test(files/tst_tofurenewal LINK castello_test_castlestage)
 castello_add_test(tst_upgrades LINK castello_test_castlestage
     SHARDS 4 SWEEP goesOnAfterABlowAtEveryChange PROPERTIES COST 20 TIMEOUT 7200)
+castello_add_test(tst_windowedits LINK castello_test_castlestage)
 castello_add_test(tst_workflow LINK castello_test_castlestage)
 castello_add_test(tst_upkeep LINK castello_test_castlestage)
 castello_add_test(volumes/tst_rebirth LINK castello_test_castlestage castello_test_schema
