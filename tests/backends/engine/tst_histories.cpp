@@ -4,8 +4,11 @@
 // Seeded histories of a cluster with data: edits, migrations, deploys, kills, lost VMs, failed
 // backups, destroys and redeploys. Whatever fails, Castello's own steps lose no data and no quorum
 // unless the confirmed plan said so, and a deploy that succeeds leaves an API server that answers.
+// Exit code 0 means that VMs, Git and pods match the castle, and a failed run names each machine
+// that it leaves stopped or cordoned.
 // CASTELLO_HISTORIES sets their number, and CASTELLO_SEED runs one.
 
+#include "backends/engine/flux/workloads.h"
 #include "model/providers/providerkind.h"
 #include "tests/backends/engine/moment.h"
 #include "tests/backends/engine/volumes/datacopies.h"
@@ -108,6 +111,55 @@ public:
         deploy(false);
     }
 
+    /// A change that restarts machines meets trouble from outside, and is deployed again after it.
+    void playTrouble()
+    {
+        lab::Universe &universe = m_stage.universe;
+        const auto soon = std::chrono::seconds(m_random.bounded(1, 120));
+        Group &group = oneIn(2) ? controlPlanes() : workers();
+        group.memory.count += 512;
+        log << u"more memory for "_s + group.key;
+        switch (m_random.bounded(7)) {
+        case 0:
+            log << u"Proxmox VE loses its quorum"_s;
+            universe.scheduler.after(soon,
+                [&universe] { universe.world.quorumReturns = universe.scheduler.now() + 20min; });
+            break;
+        case 1:
+            hinderMigration(group, true);
+            break;
+        case 2:
+            hinderMigration(group, false);
+            break;
+        case 3:
+            log << u"Longhorn's webhook is absent, and a worker is removed"_s;
+            workers().overrides.clear();
+            workers().count = std::max(1, workers().count - 1);
+            if (lab::TalosCluster *living = m_stage.living()) {
+                living->objects.longhornWebhookReturns = universe.scheduler.now() + soon * 3;
+            }
+            break;
+        case 4:
+            if (lab::TalosCluster *living = m_stage.living();
+                living && !living->kubernetes.members().isEmpty()) {
+                const auto &members = living->kubernetes.members();
+                const QString name = members.at(m_random.bounded(members.size())).info.name;
+                log << name + u" is cordoned"_s;
+                living->kubernetes.setUnschedulable(name, true);
+            }
+            break;
+        case 5:
+            log << u"Ctrl+C"_s;
+            m_cancelAfter = soon;
+            break;
+        default:
+            editInGit();
+        }
+        deploy(false);
+        m_stage.pass(25min);
+        deploy(false);
+    }
+
     QStringList log;
     QStringList violations;
     int successes = 0;
@@ -173,6 +225,41 @@ private:
             workers().count = m_random.bounded(1, 4);
             log << u"%1 workers"_s.arg(workers().count);
         }
+    }
+
+    void hinderMigration(Group &group, bool isByHa)
+    {
+        group.overrides[1].host = HostRef {u"home"_s, u"pve2"_s};
+        m_stage.migrations << machineId(castleIdOrRehearsalId(m_stage.castle), group.id, 1);
+        lab::World &world = m_stage.universe.world;
+        for (auto &[vmid, vm] : world.vms) {
+            if (isByHa) {
+                world.ha.add(vmid);
+                world.ha.prefer(vmid, u"pve"_s);
+            } else {
+                vm.snapshots.insert(u"before"_s, {vm.config, {}, {}, 0});
+                vm.parentSnapshot = u"before"_s;
+            }
+        }
+        log << (isByHa ? u"a migration against an HA rule"_s : u"a migration with snapshots"_s);
+    }
+
+    /// The user changes the replicas in Git; the castle changes the image, and maybe the replicas.
+    void editInGit()
+    {
+        App &page = m_stage.castle.apps[u"page"_s];
+        page.image = u"page:1"_s;
+        deploy(false);
+        const QString path = u"apps/tazlab/page/page.yaml"_s;
+        QByteArray text
+            = m_stage.wait(fetchWorkloads(m_stage.open(), {})).value().branch.value(path);
+        if (!text.isEmpty()) {
+            Person(m_stage.open()->workloads->remote.url)
+                .change({{path, text.replace("replicas: 1", "replicas: 2")}});
+        }
+        page.image = u"page:2"_s;
+        page.replicas = oneIn(2) ? 3 : 1;
+        log << u"2 replicas in Git, %1 in the castle"_s.arg(page.replicas);
     }
 
     void haveAccident()
@@ -244,6 +331,47 @@ private:
             now.hasQuorum || !before.hasQuorum || before.members == 1, u"etcd lost its quorum"_s);
     }
 
+    /// The names of the stopped VMs and the cordoned nodes.
+    QSet<QString> outOfService()
+    {
+        QSet<QString> names;
+        const lab::TalosCluster *living = m_stage.living();
+        for (const auto &[vmid, vm] : m_stage.universe.world.vms) {
+            const lab::KubernetesNode *member
+                = living ? living->kubernetes.findNode(vm.name()) : nullptr;
+            if (!vm.isRunning || (member != nullptr && member->isUnschedulable)) {
+                names.insert(vm.name());
+            }
+        }
+        return names;
+    }
+
+    void requireMatch()
+    {
+        const auto &vms = m_stage.universe.world.vms;
+        const QList<Machine> machines = machinesOf(m_stage.castle);
+        require(
+            std::ssize(vms) == machines.size(), u"exit code 0 with other VMs than the castle's"_s);
+        for (const Machine &machine : machines) {
+            const auto matches = [&machine](const auto &entry) {
+                const lab::Vm &vm = entry.second;
+                return vm.config.value(u"smbios1"_s)
+                           .contains(machine.id.uuid.toString(QUuid::WithoutBraces))
+                    && vm.isRunning
+                    && vm.config.value(u"memory"_s).toLongLong() == machine.memory.count;
+            };
+            require(std::ranges::any_of(vms, matches),
+                u"exit code 0, but a VM differs: "_s + machine.name);
+        }
+        for (const auto &[name, app] : m_stage.castle.apps.asKeyValueRange()) {
+            const auto isCurrent
+                = [&](const lab::Pod &pod) { return pod.app == name && pod.image == app.image; };
+            require(std::ranges::count_if(m_stage.living()->kubernetes.pods(), isCurrent)
+                    >= app.replicas,
+                u"exit code 0, but Git or the pods differ from the castle"_s);
+        }
+    }
+
     /// True if Castello would exit with 0.
     bool run(Plan::Purpose purpose, bool isKilled)
     {
@@ -251,7 +379,17 @@ private:
         const Blow blow = oneIn(2) ? Blow::DeathBeforeCall : Blow::DeathAfterCall;
         Moment moment(
             m_stage, blow, isKilled ? m_random.bounded(30, 100 << m_random.bounded(4)) : 0);
-        const auto outcome = m_stage.run(purpose, moment.stop());
+        std::stop_source stop;
+        const std::stop_callback death(moment.stop(), [&stop] { stop.request_stop(); });
+        if (const auto delay = std::exchange(m_cancelAfter, {})) {
+            m_stage.universe.scheduler.after(*delay, [stop]() mutable { stop.request_stop(); });
+        }
+        QSet<QString> inService;
+        for (const auto &[vmid, vm] : m_stage.universe.world.vms) {
+            inService.insert(vm.name());
+        }
+        inService -= outOfService();
+        const auto outcome = m_stage.run(purpose, stop.get_token());
         moment.settle();
         require(outcome.has_value(), u"a run never ended"_s);
         const bool isDone = outcome && *outcome && (*outcome)->isComplete() && !moment.hasCome();
@@ -261,8 +399,21 @@ private:
         } else if (outcome && !*outcome) {
             result = outcome->error().message;
         } else if (outcome && !isDone) {
-            const auto &[step, error] = (*outcome)->run.rootFailures.first();
-            result = step + u": "_s + error.toString();
+            result = u"cancelled"_s;
+            for (const auto &[step, error] : (*outcome)->run.rootFailures.mid(0, 1)) {
+                result = step + u": "_s + error.toString();
+            }
+            QString warnings;
+            for (const auto &warning : (*outcome)->run.warnings) {
+                warnings += warning.second;
+            }
+            for (const QString &name :
+                purpose == Plan::Purpose::Deploy ? outOfService() & inService : QSet<QString>()) {
+                require(warnings.contains(name + u" may be left"_s),
+                    name + u" is left out of service without a word"_s);
+            }
+        } else if (isDone && purpose == Plan::Purpose::Deploy && (*outcome)->objection.isEmpty()) {
+            requireMatch();
         }
         log << (purpose == Plan::Purpose::Deploy ? u"deploy: "_s : u"destroy: "_s) + result;
         successes += isDone ? 1 : 0;
@@ -333,6 +484,7 @@ private:
 
     QRandomGenerator m_random;
     DataStage m_stage;
+    std::optional<std::chrono::seconds> m_cancelAfter; ///< for the next run
     Plan m_plan; ///< of the current run
     std::optional<QByteArray> m_backedUp; ///< by a destroy, until the next deploy
 };
@@ -366,6 +518,8 @@ private Q_SLOTS:
         }
         if (seed % 2 == 1 && history.violations.isEmpty()) {
             history.playMigration();
+        } else if (history.violations.isEmpty()) {
+            history.playTrouble();
         }
         QVERIFY2(history.violations.isEmpty(),
             qPrintable((history.violations + history.log).join(u'\n').left(3500)));
