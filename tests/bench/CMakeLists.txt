@@ -14,7 +14,7 @@ target_link_libraries(castello-canvas-bench PRIVATE castello_test_places castell
     castello_themeplugin Qt6::QuickWidgets)
 
 castello_add_executable(castello-engine-bench castello-engine-bench.cpp authorsreplay.cpp)
-target_link_libraries(castello-engine-bench PRIVATE castello_test_castlestage)
+target_link_libraries(castello-engine-bench PRIVATE castello_test_castlestage Qt6::Test)
 
 castello_add_executable(castello-living-bench castello-living-bench.cpp)
 target_link_libraries(castello-living-bench PRIVATE castello_window castello_test_places Qt6::Test)

@@ -5,6 +5,7 @@
 // this computer nor what else it does counts: the same castle is deployed by a Castello that looks
 // all the time, which tells how long each step takes by itself, and by the one that people use.
 #include "tests/backends/engine/castlestage.h"
+#include "tests/backends/engine/volumes/datastage.h"
 #include "tests/bench/authorsreplay.h"
 #include "tests/bench/measurement.h"
 #include "tests/support/castlebuilder.h"
@@ -51,6 +52,21 @@ StageOutcome deploy(const Castle &castle, bool isHasty)
     return **outcome;
 }
 
+/// The deploy that follows a destroy with a last backup of one volume.
+StageOutcome redeploy(bool isHasty)
+{
+    DataStage stage(1);
+    if (!stage.destroy().isEmpty()) {
+        qFatal("the destroy failed");
+    }
+    stage.isHasty = isHasty;
+    const auto outcome = stage.run(Plan::Purpose::Deploy);
+    if (!outcome || !*outcome || !(*outcome)->isComplete()) {
+        qFatal("the redeploy failed");
+    }
+    return **outcome;
+}
+
 } // namespace
 
 int main(int argc, char **argv)
@@ -74,6 +90,13 @@ int main(int argc, char **argv)
             print(u"seed-times-there"_s, double(bench::kAuthorsTotal.count()), u"s"_s, {});
             print(u"seed-times-replayed"_s, double(replayed.count()) / 1000, u"s"_s, {});
         }
+    }
+    if (only == 0) {
+        const StageOutcome ideal = redeploy(true);
+        const double least = double(bench::leastTime(ideal.plan, ideal.times).count());
+        print(u"redeploy-least"_s, least / 1000, u"s"_s, {});
+        print(
+            u"redeploy-overhead"_s, double(redeploy(false).took.count()) / least, u"ratio"_s, 1.05);
     }
     return 0;
 }
