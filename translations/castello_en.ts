@@ -1135,6 +1135,22 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
         <source>Deploy again when each volume has a healthy replica on another machine. Do not change Longhorn&apos;s PodDisruptionBudget.</source>
         <translation type="unfinished"></translation>
     </message>
+    <message>
+        <source>A volume of the pod cannot be attached or mounted.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The message names the volume. Check that it exists, that Longhorn is healthy, and the kernel log of the pod&apos;s machine.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The machine has too few cores or too little memory for the pods that must run on it.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Give the machine&apos;s group more cores or memory, and deploy.</source>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
     <name>castello::DiagramCommands</name>
@@ -4089,6 +4105,10 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
         <source>Open the set-&amp;up checklist</source>
         <translation type="unfinished"></translation>
     </message>
+    <message>
+        <source>Another window or a terminal is changing this castle&apos;s cluster.</source>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
     <name>castello::MaintenanceCommands</name>
@@ -4581,6 +4601,26 @@ It sends nothing about you anywhere. Licence: Apache 2.0.</source>
     </message>
     <message>
         <source>Checking the impact of the operation…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Volumes left be&amp;hind…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Lists the volumes that no application uses, to attach or delete them</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Listing the volumes…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Attach the volume</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Delete the volume</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -5362,6 +5402,25 @@ Click to add it, or drag it onto the canvas.</source>
         <source>About %1 in the lab, where machines and Git are simulated. Roughly %2 on real hardware (estimate). The effects below happen only in the lab.</source>
         <translation type="unfinished"></translation>
     </message>
+    <message numerus="yes">
+        <source>%n change(s) conflict with edits in Git.</source>
+        <translation>
+            <numerusform>%n change conflicts with edits in Git.</numerusform>
+            <numerusform>%n changes conflict with edits in Git.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Keep the edits in &amp;Git</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Use the castle&apos;s values</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Shows the plan with this choice. Nothing is changed yet.</source>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
     <name>castello::RootCauseView</name>
@@ -5947,10 +6006,6 @@ Click to add it, or drag it onto the canvas.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>an HTTP proxy that Flux&apos;s connections bypass</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>a malformed HTTP proxy URL or no-proxy entry</source>
         <translation type="unfinished"></translation>
     </message>
@@ -6016,6 +6071,18 @@ Click to add it, or drag it onto the canvas.</source>
     </message>
     <message>
         <source>a backup server at a loopback address</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>a Talos extension whose service waits for a missing config or GPU</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>a single one-core machine for Longhorn and Flux</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>an HTTP proxy that some connections bypass</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -6371,6 +6438,10 @@ Runs after: %2</source>
     </message>
     <message>
         <source>Health, &amp;backups and drills</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Choose a si&amp;de…</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -7433,6 +7504,10 @@ Runs after: %2</source>
         <source>0 design problems</source>
         <translation type="unfinished"></translation>
     </message>
+    <message>
+        <source>Changing as planned</source>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
     <name>castello::Step</name>
@@ -7642,6 +7717,10 @@ Runs after: %2</source>
     </message>
     <message>
         <source>Restore volume %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Check the workloads of %1 for conflicts</source>
         <translation type="unfinished"></translation>
     </message>
 </context>
@@ -9377,10 +9456,6 @@ Runs after: %2</source>
     </message>
     <message>
         <source>Open &amp;in Proxmox</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>%1 is destroyed: no VM, disk or other resource is left.</source>
         <translation type="unfinished"></translation>
     </message>
     <message numerus="yes">
@@ -13146,10 +13221,6 @@ Runs after: %2</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Or remove the host from the Proxmox cluster (pvecm delnode)</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>%1 has the disk %2 (%3), which is not in the castle file; the disk is kept</source>
         <translation type="unfinished"></translation>
     </message>
@@ -14173,10 +14244,6 @@ Runs after: %2</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>The application will no longer see data written after the backup. That data stays in the volume %1 until you delete the volume or destroy the cluster.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>%1 is a machine, not a workload; to add or remove machines, set the count of its group and deploy</source>
         <translation type="unfinished"></translation>
     </message>
@@ -14439,14 +14506,6 @@ Runs after: %2</source>
     </message>
     <message>
         <source>waiting for Longhorn to read its backup target</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>waiting for %1 to be bound to the restored volume</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>%1 is not bound to the restored volume, because a pod that uses it does not terminate. Make sure that the pod terminates, and restore again</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -16023,10 +16082,6 @@ Runs after: %2</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Restores a backup into a new volume and restarts the PVC&apos;s pods on it. BACKUP is a backup&apos;s name or day; the default is the newest backup. The previous volume is kept until you delete it in Longhorn.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>Save an encrypted etcd snapshot</source>
         <translation type="unfinished"></translation>
     </message>
@@ -16779,10 +16834,6 @@ Runs after: %2</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Continue although the volumes named in the plan lose their last replica.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>Confirm that the machine&apos;s unreachable host is powered off.</source>
         <translation type="unfinished"></translation>
     </message>
@@ -16861,10 +16912,6 @@ Runs after: %2</source>
     <message>
         <source>    likely cause: %1 %2</source>
         <comment>cause, remedy</comment>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Done: no VM, disk or other resource of %1 is left. Images are kept for the next deploy.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -17397,10 +17444,6 @@ Runs after: %2</source>
     </message>
     <message>
         <source>the castle file %1 in the same folder stores its secrets in the same file, %2</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>%1 is drained, and Longhorn can neither back up nor restore until the node is uncordoned</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -19129,10 +19172,6 @@ Runs after: %2</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>%1 is still off because its migration failed. A deploy that does not migrate it starts it on its current host</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>VM %1 is no longer the machine %2, or Castello cannot confirm that it belongs to this castle, so the VM was not changed. Check it in Proxmox and plan again</source>
         <translation type="unfinished"></translation>
     </message>
@@ -19349,10 +19388,6 @@ Runs after: %2</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Create the machine with %1 vCPU and %2 of memory</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>Will be deleted: %1</source>
         <translation type="unfinished"></translation>
     </message>
@@ -19362,10 +19397,6 @@ Runs after: %2</source>
     </message>
     <message>
         <source>AWS CLI profile, instead of keys</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>The AWS credentials are valid, the quota is sufficient and the dry runs pass. Creating a load balancer has no dry run, and was not checked.</source>
         <translation type="unfinished"></translation>
     </message>
     <message>
@@ -20080,6 +20111,637 @@ A deploy needs its Talos image. Restore the connection, or upload the image from
     </message>
     <message>
         <source>The lab does not create the volumes of Helm charts: %1. A real cluster does.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Longhorn upgrades the engines of existing volumes, one per machine at a time</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Longhorn&apos;s network policies are removed, because they block volumes with Cilium</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Traefik&apos;s pods are restarted: Traefik now runs on two machines</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Grafana is restarted and gets a volume; export its saved dashboards first, because it loses them one last time</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Flux&apos;s image updates no longer start CI workflows</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Allow Longhorn to write to the backup target, then start a backup</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Backup</source>
+        <comment>health</comment>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>rebooting</source>
+        <comment>state of a machine</comment>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>waiting for its turn</source>
+        <comment>state of a machine</comment>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 of %2 hosts are offline</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The hosts may have lost their quorum.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Bring enough of the hosts back online.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Without quorum, no VM can be started or changed.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The provider no longer lists the host %1.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Place the machine on another host in the castle, and review the plan.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>If this service has never started, Talos reboots %1 after 70 minutes.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Host not listed</source>
+        <comment>health</comment>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Hosts offline</source>
+        <comment>health</comment>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The replica on %1 has stopped, and Longhorn does not rebuild it while that node is cordoned.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>A replica has failed, and no rebuild is running. Longhorn may wait ten minutes, or until a detached volume is used.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Longhorn&apos;s instance manager does not run.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Longhorn cannot attach, back up or restore volumes on %1.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Longhorn has not read the backup target yet.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>If this lasts, check Longhorn&apos;s pods and instance managers.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Volumes cannot be backed up or restored until it has.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the castle&apos;s subnet has changed: %1 runs at %2, which is in none of its networks. A running cluster cannot move to another subnet. Restore the old subnet; to move, destroy the cluster with a last backup, change the subnet and deploy</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 (%2 in Git, %3 in the castle)</source>
+        <comment>a field and its two values</comment>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Make the castle and Git agree, or choose a side. To keep the values in Git, deploy with “--resolve git”. To use the castle&apos;s values, run</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>conflict in Git, so the castle&apos;s change is not applied: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the castle&apos;s change replaces the edit in Git: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the edit in Git is kept, and the castle&apos;s change is not applied: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the deploy applies all other changes, and then fails until the conflicts are resolved</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>an edit in Git overrides the castle: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>edits in Git override %n more field(s)</source>
+        <translation>
+            <numerusform>edits in Git override %n more field</numerusform>
+            <numerusform>edits in Git override %n more fields</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>its VM already exists, and is only completed</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1, the volume&apos;s final backup was made %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1, the volume is left behind; it keeps its data, but no application uses it</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>%n conflict(s) in Git must be resolved.</source>
+        <translation>
+            <numerusform>%n conflict in Git must be resolved.</numerusform>
+            <numerusform>%n conflicts in Git must be resolved.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>the Kubernetes API server may restart</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>%n volume(s) with a final backup</source>
+        <translation>
+            <numerusform>%n volume with a final backup</numerusform>
+            <numerusform>%n volumes with a final backup</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n volume(s) left behind</source>
+        <translation>
+            <numerusform>%n volume left behind</numerusform>
+            <numerusform>%n volumes left behind</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 is cordoned, so Longhorn builds no replica there, and the deploy may wait for that</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>these volumes have their only replica on %1, and are unavailable while it restarts: %2. Stop their pods on other machines first</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the API endpoint changes to %1; the pods&apos; tokens stay valid, because the cluster keeps %2 as their issuer. Export your kubeconfig again afterwards</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the volumes that are left behind still use disk space</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>To list, attach or delete them after the deploy, run</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>these volumes start empty: %1. They do not get the data of %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>If you renamed an application or a volume, attach the old volume after the deploy</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>%n volume(s) replaced by empty ones</source>
+        <translation>
+            <numerusform>%n volume replaced by an empty one</numerusform>
+            <numerusform>%n volumes replaced by empty ones</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The data stays in these volumes, which no application uses afterwards: %1.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The final backup of the volumes exists.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Longhorn&apos;s volumes keep their data. Other data on these disks is lost.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Or remove the host from the Proxmox cluster (pvecm delnode), and delete its folder in /etc/pve/nodes</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Without an NVIDIA GPU, %1 makes the machines of “%2” reboot every 70 minutes; use it only in groups with a GPU</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>One core is too little for Longhorn and Flux on %1; give it two cores</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Change the address of %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>Change the addresses of %n machine(s)</source>
+        <translation>
+            <numerusform>Change the address of %n machine</numerusform>
+            <numerusform>Change the addresses of %n machines</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Release the spare addresses of %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Talos does not send NTP through an HTTP proxy, and waits for the time; set “ntp” of a network, or allow NTP in your firewall</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Without its config, %1 makes the machines of “%2” reboot every 70 minutes; add a Talos patch of kind ExtensionServiceConfig with the name %3, or remove the extension</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the conflicts were resolved in Git</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>%n change(s) of the castle conflict with edits in Git and were not applied</source>
+        <translation>
+            <numerusform>%n change of the castle conflicts with edits in Git and was not applied</numerusform>
+            <numerusform>%n changes of the castle conflict with edits in Git and were not applied</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 is suspended, so Flux does not apply its changes</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the Kustomization is suspended</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>waiting for the machine to register; the Ready node %1 has the system UUID of another machine</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Longhorn builds no replica on a cordoned node. Uncordon it; this wait then continues</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The application will no longer see data written after the backup. That data stays in the volume %1, which is listed among the volumes that are left behind.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Attach %1 to %2</source>
+        <comment>volume, PVC</comment>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The application will no longer see its present data. That data stays in the volume %1, which is listed among the volumes that are left behind.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Delete the volume %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Delete the Longhorn volume %1 (%2), with its PersistentVolume and PVC</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The volume has no backup. Its data is lost.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Its backups are kept. Data written since %1 is lost.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>waiting for the pod network, kube-proxy and CoreDNS to run without restarts</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 is drained, so Longhorn may not read its backup target until the node is uncordoned</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>waiting for %1 to be bound to its new volume</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 is not bound to its new volume, because a pod that uses it does not terminate. Make sure that the pod terminates, and try again</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>its backup was stopped after the failure of another volume</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 is in use; remove it from the castle or from Git, and deploy first</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>there is no volume %1, and no volume is left behind</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>there is no volume %1; these are left behind: %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 is not a PVC in use; deploy its application first</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 has no PersistentVolume or no readable data; check it in the Longhorn UI</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 does not fit the PVC %2. The PVC must have the same access mode and storage class, and request at most %3</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>waiting for Longhorn to delete %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Longhorn has not deleted %1; check that the volume is detached, and try again</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>waiting for the backup of %1 to start; the volume is %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>uncordoning the nodes, so that the applications start again</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the change of %1 is incomplete, so the machine was left running or started again</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the change of %1 is incomplete, so the node was uncordoned</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 may be left cordoned</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 may be left stopped</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 may be left stopped and cordoned</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>To finish the change, run</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>this deploy would leave %1 behind and start an empty volume, so nothing was done. Keep the old name, or add --allow-data-loss and attach the old volume afterwards</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 could not be reached through the proxy %2; check HTTPS_PROXY and NO_PROXY.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the account&apos;s vCPU quota could not be read; the cluster needs %1 vCPUs</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Proxmox could not start a task; try again.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>changes VM %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>asks the HA manager to move VM %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Point the provider&apos;s “url” at %1, or set “imageTransfer: download”.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The host %1 was removed from the Proxmox cluster, but the configs of its VMs are still in /etc/pve/nodes/%1. Save the configs of other VMs that you need, and then delete that folder as root on a host.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the storage %1 is disabled, or restricted to other hosts than %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>enable it for that host under Datacenter, Storage, or use another storage</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Only if the user %1 exists for Castello, also run these without the #:</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Proxmox did not say whether %1 can migrate</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 has snapshots on a storage that cannot migrate them (%2)</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>delete the snapshots of VM %1 in Proxmox first</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>an HA rule keeps %1 apart from %2, which is on %3</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>choose another host, or change the rule under Datacenter, HA, Affinity Rules</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>an HA rule migrates %1 together with %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the HA manager is moving VM %1 away from %2 again, because an HA rule prefers another host. Change that rule and migrate again, or set the machine&apos;s host back in the castle file</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the HA manager could not migrate VM %1 to %2; see that task&apos;s log in Proxmox</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>checking that the HA manager leaves VM %1 on %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the failed migration left disks behind: %1. %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>VM %1 was not stopped, because the Proxmox cluster has no quorum and could not change or start it afterwards; bring enough of its hosts back online</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>these hosts could not be checked for disks of VM %1: %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>--resolve takes “castle” or “git”</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>left behind</source>
+        <comment>volume</comment>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>in use</source>
+        <comment>volume</comment>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The cluster has no Longhorn volumes.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Restores a backup into a new volume and restarts the PVC&apos;s pods on it. BACKUP is a backup&apos;s name or day; the default is the newest backup. The previous volume is left behind until you delete it.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>List the volumes, and those left behind</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Lists the cluster&apos;s Longhorn volumes. A volume is left behind, with its data, when you remove or rename its application, or restore a backup.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>List all volumes</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Give a PVC a volume that was left behind</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Binds the PVC to the volume and restarts its pods. The PVC&apos;s previous volume is left behind in turn.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Give a renamed application its data</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Delete a volume that was left behind</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Deletes the volume with its data. Its backups are kept. A volume that is in use cannot be deleted.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Delete the volume of a removed application</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Continue although the volumes named in the plan lose their last replica or are replaced by empty ones.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Resolve conflicts with edits in the workloads repository: castle uses the castle&apos;s values, and git keeps the edits.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>To keep the cluster and start its applications again, run</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Stopped. Running the same command again destroys the cluster.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Done: %1 is destroyed, and no leftover VM, disk or other resource was found. Images are kept for the next deploy.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Backups are unknown until Kubernetes responds.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>leave</source>
+        <comment>action of a plan</comment>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Create the machine on %3 with %1 vCPU and %2 of memory</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The AWS credentials are valid, and no check found an error. Creating a load balancer has no dry run, and was not checked.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 is destroyed. No leftover VM, disk or other resource was found.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>last backup %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Volumes left behind</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>No volume is left behind. A volume is listed here after you remove or rename its application, or restore a backup.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>These volumes keep their data, but no application uses them. The next step shows what changes.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Attach…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Attach to the PVC</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>No PVC is in use. Deploy an application with a volume first.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Delete…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the log of the task that destroyed VM %1 could not be read; check that its disks are gone</source>
         <translation type="unfinished"></translation>
     </message>
 </context>

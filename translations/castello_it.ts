@@ -1137,6 +1137,22 @@ Non invia a nessuno informazioni su di te. Licenza: Apache 2.0.</translation>
         <source>Deploy again when each volume has a healthy replica on another machine. Do not change Longhorn&apos;s PodDisruptionBudget.</source>
         <translation>Ripeti il deploy quando ogni volume ha una replica sana su un&apos;altra macchina. Non modificare il PodDisruptionBudget di Longhorn.</translation>
     </message>
+    <message>
+        <source>A volume of the pod cannot be attached or mounted.</source>
+        <translation>Non è possibile collegare o montare un volume del pod.</translation>
+    </message>
+    <message>
+        <source>The message names the volume. Check that it exists, that Longhorn is healthy, and the kernel log of the pod&apos;s machine.</source>
+        <translation>Il messaggio indica il volume. Verifica che esista e che Longhorn funzioni, e controlla il log del kernel della macchina del pod.</translation>
+    </message>
+    <message>
+        <source>The machine has too few cores or too little memory for the pods that must run on it.</source>
+        <translation>La macchina ha troppo pochi core o troppo poca memoria per i pod che deve eseguire.</translation>
+    </message>
+    <message>
+        <source>Give the machine&apos;s group more cores or memory, and deploy.</source>
+        <translation>Assegna più core o memoria al gruppo della macchina ed esegui il deploy.</translation>
+    </message>
 </context>
 <context>
     <name>castello::DiagramCommands</name>
@@ -4093,6 +4109,10 @@ Non invia a nessuno informazioni su di te. Licenza: Apache 2.0.</translation>
         <source>Open the set-&amp;up checklist</source>
         <translation>Apri la lista di confi&amp;gurazione</translation>
     </message>
+    <message>
+        <source>Another window or a terminal is changing this castle&apos;s cluster.</source>
+        <translation>Un&apos;altra finestra o un terminale sta modificando il cluster di questo castello.</translation>
+    </message>
 </context>
 <context>
     <name>castello::MaintenanceCommands</name>
@@ -4586,6 +4606,26 @@ Non invia a nessuno informazioni su di te. Licenza: Apache 2.0.</translation>
     <message>
         <source>Checking the impact of the operation…</source>
         <translation>Verifica dell&apos;impatto dell&apos;operazione…</translation>
+    </message>
+    <message>
+        <source>Volumes left be&amp;hind…</source>
+        <translation>Volumi &amp;inattivi…</translation>
+    </message>
+    <message>
+        <source>Lists the volumes that no application uses, to attach or delete them</source>
+        <translation>Elenca i volumi che nessuna applicazione usa, per collegarli o eliminarli</translation>
+    </message>
+    <message>
+        <source>Listing the volumes…</source>
+        <translation>Lettura dei volumi…</translation>
+    </message>
+    <message>
+        <source>&amp;Attach the volume</source>
+        <translation>&amp;Collega il volume</translation>
+    </message>
+    <message>
+        <source>&amp;Delete the volume</source>
+        <translation>&amp;Elimina il volume</translation>
     </message>
 </context>
 <context>
@@ -5368,6 +5408,25 @@ Fai clic per aggiungerlo, o trascinalo sul canvas.</translation>
         <source>About %1 in the lab, where machines and Git are simulated. Roughly %2 on real hardware (estimate). The effects below happen only in the lab.</source>
         <translation>Circa %1 nel laboratorio, dove macchine e Git sono simulati. Circa %2 su hardware reale (stima). Gli effetti qui sotto riguardano solo il laboratorio.</translation>
     </message>
+    <message numerus="yes">
+        <source>%n change(s) conflict with edits in Git.</source>
+        <translation>
+            <numerusform>%n modifica è in conflitto con le modifiche in Git.</numerusform>
+            <numerusform>%n modifiche sono in conflitto con le modifiche in Git.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Keep the edits in &amp;Git</source>
+        <translation>Tieni le modifiche in &amp;Git</translation>
+    </message>
+    <message>
+        <source>&amp;Use the castle&apos;s values</source>
+        <translation>&amp;Usa i valori del castello</translation>
+    </message>
+    <message>
+        <source>Shows the plan with this choice. Nothing is changed yet.</source>
+        <translation>Mostra il piano con questa scelta. Per ora non cambia nulla.</translation>
+    </message>
 </context>
 <context>
     <name>castello::RootCauseView</name>
@@ -5953,10 +6012,6 @@ Fai clic per aggiungerlo, o trascinalo sul canvas.</translation>
         <translation>una patch di Talos che sembra contenere un segreto in chiaro</translation>
     </message>
     <message>
-        <source>an HTTP proxy that Flux&apos;s connections bypass</source>
-        <translation>un proxy HTTP da cui le connessioni di Flux non passano</translation>
-    </message>
-    <message>
         <source>a malformed HTTP proxy URL or no-proxy entry</source>
         <translation>un URL del proxy HTTP o una voce no-proxy non validi</translation>
     </message>
@@ -6023,6 +6078,18 @@ Fai clic per aggiungerlo, o trascinalo sul canvas.</translation>
     <message>
         <source>a backup server at a loopback address</source>
         <translation>un server di backup a un indirizzo di loopback</translation>
+    </message>
+    <message>
+        <source>a Talos extension whose service waits for a missing config or GPU</source>
+        <translation>un&apos;estensione di Talos il cui servizio attende una configurazione o una GPU mancante</translation>
+    </message>
+    <message>
+        <source>a single one-core machine for Longhorn and Flux</source>
+        <translation>una sola macchina con un core per Longhorn e Flux</translation>
+    </message>
+    <message>
+        <source>an HTTP proxy that some connections bypass</source>
+        <translation>un proxy HTTP che alcune connessioni non usano</translation>
     </message>
 </context>
 <context>
@@ -6379,6 +6446,10 @@ Viene eseguito dopo: %2</translation>
     <message>
         <source>Health, &amp;backups and drills</source>
         <translation>Stato, &amp;backup ed esercitazioni</translation>
+    </message>
+    <message>
+        <source>Choose a si&amp;de…</source>
+        <translation>Scegli una &amp;versione…</translation>
     </message>
 </context>
 <context>
@@ -7440,6 +7511,10 @@ Viene eseguito dopo: %2</translation>
         <source>0 design problems</source>
         <translation>0 problemi di progetto</translation>
     </message>
+    <message>
+        <source>Changing as planned</source>
+        <translation>Modifica in corso</translation>
+    </message>
 </context>
 <context>
     <name>castello::Step</name>
@@ -7650,6 +7725,10 @@ Viene eseguito dopo: %2</translation>
     <message>
         <source>Restore volume %1</source>
         <translation>Ripristinare il volume %1</translation>
+    </message>
+    <message>
+        <source>Check the workloads of %1 for conflicts</source>
+        <translation>Cerca conflitti nei workload di %1</translation>
     </message>
 </context>
 <context>
@@ -9399,10 +9478,6 @@ Viene eseguito dopo: %2</translation>
     <message>
         <source>Open &amp;in Proxmox</source>
         <translation>Apri &amp;in Proxmox</translation>
-    </message>
-    <message>
-        <source>%1 is destroyed: no VM, disk or other resource is left.</source>
-        <translation>%1 è stato distrutto: non resta nessuna VM, nessun disco né altra risorsa.</translation>
     </message>
     <message numerus="yes">
         <source>%1 is deployed: %n machine(s) are ready.</source>
@@ -13155,10 +13230,6 @@ Viene eseguito dopo: %2</translation>
         <translation>“%1” non è un nome di provider valido; usa lettere, cifre e trattini</translation>
     </message>
     <message>
-        <source>Or remove the host from the Proxmox cluster (pvecm delnode)</source>
-        <translation>Oppure rimuovi l’host dal cluster Proxmox (pvecm delnode)</translation>
-    </message>
-    <message>
         <source>%1 has the disk %2 (%3), which is not in the castle file; the disk is kept</source>
         <translation>%1 ha il disco %2 (%3), che non è nel file del castello; il disco viene mantenuto</translation>
     </message>
@@ -14182,10 +14253,6 @@ Viene eseguito dopo: %2</translation>
         <translation>Ricrea il PVC per il nuovo volume e riavvia i suoi pod</translation>
     </message>
     <message>
-        <source>The application will no longer see data written after the backup. That data stays in the volume %1 until you delete the volume or destroy the cluster.</source>
-        <translation>L’applicazione non vedrà più i dati scritti dopo il backup. Quei dati restano nel volume %1 finché non elimini il volume o distruggi il cluster.</translation>
-    </message>
-    <message>
         <source>%1 is a machine, not a workload; to add or remove machines, set the count of its group and deploy</source>
         <translation>%1 è una macchina, non un workload; per aggiungere o rimuovere macchine, imposta il count del suo gruppo ed esegui il deploy</translation>
     </message>
@@ -14449,14 +14516,6 @@ Viene eseguito dopo: %2</translation>
     <message>
         <source>waiting for Longhorn to read its backup target</source>
         <translation>in attesa che Longhorn legga la destinazione dei backup</translation>
-    </message>
-    <message>
-        <source>waiting for %1 to be bound to the restored volume</source>
-        <translation>in attesa che %1 sia associato al volume ripristinato</translation>
-    </message>
-    <message>
-        <source>%1 is not bound to the restored volume, because a pod that uses it does not terminate. Make sure that the pod terminates, and restore again</source>
-        <translation>%1 non è associato al volume ripristinato, perché un pod che lo usa non termina. Fai in modo che il pod termini e ripeti il ripristino</translation>
     </message>
     <message>
         <source>these pods do not terminate: %1</source>
@@ -16033,10 +16092,6 @@ Viene eseguito dopo: %2</translation>
         <translation>Ripristina un volume da un backup</translation>
     </message>
     <message>
-        <source>Restores a backup into a new volume and restarts the PVC&apos;s pods on it. BACKUP is a backup&apos;s name or day; the default is the newest backup. The previous volume is kept until you delete it in Longhorn.</source>
-        <translation>Ripristina un backup in un nuovo volume e vi riavvia i pod del PVC. BACKUP è il nome o il giorno di un backup; il valore predefinito è il più recente. Il volume precedente resta finché non lo elimini in Longhorn.</translation>
-    </message>
-    <message>
         <source>Save an encrypted etcd snapshot</source>
         <translation>Salva uno snapshot cifrato di etcd</translation>
     </message>
@@ -16789,10 +16844,6 @@ Viene eseguito dopo: %2</translation>
         <translation>Salta il backup finale dei volumi.</translation>
     </message>
     <message>
-        <source>Continue although the volumes named in the plan lose their last replica.</source>
-        <translation>Continua anche se i volumi indicati nel piano perdono l&apos;ultima replica.</translation>
-    </message>
-    <message>
         <source>Confirm that the machine&apos;s unreachable host is powered off.</source>
         <translation>Conferma che l&apos;host irraggiungibile della macchina è spento.</translation>
     </message>
@@ -16872,10 +16923,6 @@ Viene eseguito dopo: %2</translation>
         <source>    likely cause: %1 %2</source>
         <comment>cause, remedy</comment>
         <translation>    causa probabile: %1 %2</translation>
-    </message>
-    <message>
-        <source>Done: no VM, disk or other resource of %1 is left. Images are kept for the next deploy.</source>
-        <translation>Fatto: di %1 non restano VM, dischi né altre risorse. Le immagini vengono conservate per il prossimo deploy.</translation>
     </message>
     <message>
         <source>the plan cannot be written to %1 (%2); choose another path</source>
@@ -17408,10 +17455,6 @@ Viene eseguito dopo: %2</translation>
     <message>
         <source>the castle file %1 in the same folder stores its secrets in the same file, %2</source>
         <translation>il file del castello %1, nella stessa cartella, salva i suoi segreti nello stesso file, %2</translation>
-    </message>
-    <message>
-        <source>%1 is drained, and Longhorn can neither back up nor restore until the node is uncordoned</source>
-        <translation>%1 è in drain, e in questo stato Longhorn non può eseguire backup né ripristini</translation>
     </message>
     <message>
         <source>the PersistentVolume %1 already refers to a different volume than the one of the PVC %2; set another persistentVolume for that entry in %3</source>
@@ -19139,10 +19182,6 @@ Viene eseguito dopo: %2</translation>
         <translation>crea un template da un’immagine disco di Talos (nocloud) con un’unità cloud-init, correggi il nome del template, oppure rimuovi l’impostazione template, così Castello scarica un’immagine</translation>
     </message>
     <message>
-        <source>%1 is still off because its migration failed. A deploy that does not migrate it starts it on its current host</source>
-        <translation>%1 è ancora spenta perché la sua migrazione non è riuscita. Un deploy che non la migra la avvia sull&apos;host attuale</translation>
-    </message>
-    <message>
         <source>VM %1 is no longer the machine %2, or Castello cannot confirm that it belongs to this castle, so the VM was not changed. Check it in Proxmox and plan again</source>
         <translation>la VM %1 non è più la macchina %2, oppure Castello non può confermare che appartenga a questo castello, quindi la VM non è stata modificata. Controllala in Proxmox e rifai il piano</translation>
     </message>
@@ -19359,10 +19398,6 @@ Viene eseguito dopo: %2</translation>
         <translation>&amp;Cambia comunque il castello</translation>
     </message>
     <message>
-        <source>Create the machine with %1 vCPU and %2 of memory</source>
-        <translation>Crea la macchina con %1 vCPU e %2 di memoria</translation>
-    </message>
-    <message>
         <source>Will be deleted: %1</source>
         <translation>Da eliminare: %1</translation>
     </message>
@@ -19373,10 +19408,6 @@ Viene eseguito dopo: %2</translation>
     <message>
         <source>AWS CLI profile, instead of keys</source>
         <translation>Profilo della CLI di AWS, al posto delle chiavi</translation>
-    </message>
-    <message>
-        <source>The AWS credentials are valid, the quota is sufficient and the dry runs pass. Creating a load balancer has no dry run, and was not checked.</source>
-        <translation>Le credenziali AWS sono valide, la quota è sufficiente e i dry run sono riusciti. La creazione di un load balancer non ha un dry run e non è stata verificata.</translation>
     </message>
     <message>
         <source>Delete these Talos images? Type yes:</source>
@@ -20092,6 +20123,637 @@ Un deploy richiede la sua immagine di Talos. Ripristina la connessione, oppure c
     <message>
         <source>The lab does not create the volumes of Helm charts: %1. A real cluster does.</source>
         <translation>Il lab non crea i volumi dei chart Helm: %1. Un cluster reale li crea.</translation>
+    </message>
+    <message>
+        <source>Longhorn upgrades the engines of existing volumes, one per machine at a time</source>
+        <translation>Longhorn aggiorna gli engine dei volumi esistenti, uno alla volta per macchina</translation>
+    </message>
+    <message>
+        <source>Longhorn&apos;s network policies are removed, because they block volumes with Cilium</source>
+        <translation>Le network policy di Longhorn vengono rimosse, perché con Cilium bloccano i volumi</translation>
+    </message>
+    <message>
+        <source>Traefik&apos;s pods are restarted: Traefik now runs on two machines</source>
+        <translation>I pod di Traefik vengono riavviati: ora Traefik gira su due macchine</translation>
+    </message>
+    <message>
+        <source>Grafana is restarted and gets a volume; export its saved dashboards first, because it loses them one last time</source>
+        <translation>Grafana viene riavviato e riceve un volume; esporta prima le dashboard salvate, perché le perde un&apos;ultima volta</translation>
+    </message>
+    <message>
+        <source>Flux&apos;s image updates no longer start CI workflows</source>
+        <translation>Gli aggiornamenti delle immagini fatti da Flux non avviano più i workflow di CI</translation>
+    </message>
+    <message>
+        <source>Allow Longhorn to write to the backup target, then start a backup</source>
+        <translation>Consenti a Longhorn di scrivere nella destinazione dei backup, poi avvia un backup</translation>
+    </message>
+    <message>
+        <source>Backup</source>
+        <comment>health</comment>
+        <translation>Backup</translation>
+    </message>
+    <message>
+        <source>rebooting</source>
+        <comment>state of a machine</comment>
+        <translation>in riavvio</translation>
+    </message>
+    <message>
+        <source>waiting for its turn</source>
+        <comment>state of a machine</comment>
+        <translation>attende il turno</translation>
+    </message>
+    <message>
+        <source>%1 of %2 hosts are offline</source>
+        <translation>%1 host su %2 sono offline</translation>
+    </message>
+    <message>
+        <source>The hosts may have lost their quorum.</source>
+        <translation>Gli host potrebbero aver perso il quorum.</translation>
+    </message>
+    <message>
+        <source>Bring enough of the hosts back online.</source>
+        <translation>Riporta online un numero sufficiente di host.</translation>
+    </message>
+    <message>
+        <source>Without quorum, no VM can be started or changed.</source>
+        <translation>Senza quorum non è possibile avviare o modificare alcuna VM.</translation>
+    </message>
+    <message>
+        <source>The provider no longer lists the host %1.</source>
+        <translation>Il provider non elenca più l&apos;host %1.</translation>
+    </message>
+    <message>
+        <source>Place the machine on another host in the castle, and review the plan.</source>
+        <translation>Metti la macchina su un altro host nel castello e controlla il piano.</translation>
+    </message>
+    <message>
+        <source>If this service has never started, Talos reboots %1 after 70 minutes.</source>
+        <translation>Se questo servizio non è mai partito, Talos riavvia %1 dopo 70 minuti.</translation>
+    </message>
+    <message>
+        <source>Host not listed</source>
+        <comment>health</comment>
+        <translation>Host non elencato</translation>
+    </message>
+    <message>
+        <source>Hosts offline</source>
+        <comment>health</comment>
+        <translation>Host offline</translation>
+    </message>
+    <message>
+        <source>The replica on %1 has stopped, and Longhorn does not rebuild it while that node is cordoned.</source>
+        <translation>La replica su %1 si è fermata, e Longhorn non la ricostruisce finché quel nodo è in cordon.</translation>
+    </message>
+    <message>
+        <source>A replica has failed, and no rebuild is running. Longhorn may wait ten minutes, or until a detached volume is used.</source>
+        <translation>Una replica è guasta e nessuna ricostruzione è in corso. Longhorn può attendere dieci minuti, o finché un volume scollegato non viene usato.</translation>
+    </message>
+    <message>
+        <source>Longhorn&apos;s instance manager does not run.</source>
+        <translation>L&apos;instance manager di Longhorn non è in esecuzione.</translation>
+    </message>
+    <message>
+        <source>Longhorn cannot attach, back up or restore volumes on %1.</source>
+        <translation>Longhorn non può collegare, salvare o ripristinare volumi su %1.</translation>
+    </message>
+    <message>
+        <source>Longhorn has not read the backup target yet.</source>
+        <translation>Longhorn non ha ancora letto la destinazione dei backup.</translation>
+    </message>
+    <message>
+        <source>If this lasts, check Longhorn&apos;s pods and instance managers.</source>
+        <translation>Se la situazione persiste, controlla i pod e gli instance manager di Longhorn.</translation>
+    </message>
+    <message>
+        <source>Volumes cannot be backed up or restored until it has.</source>
+        <translation>Fino ad allora non è possibile salvare o ripristinare i volumi.</translation>
+    </message>
+    <message>
+        <source>the castle&apos;s subnet has changed: %1 runs at %2, which is in none of its networks. A running cluster cannot move to another subnet. Restore the old subnet; to move, destroy the cluster with a last backup, change the subnet and deploy</source>
+        <translation>la sottorete del castello è cambiata: %1 usa %2, che non è in nessuna delle sue reti. Un cluster in esecuzione non può passare a un&apos;altra sottorete. Ripristina la vecchia sottorete; per spostarlo, distruggi il cluster con un ultimo backup, cambia la sottorete ed esegui il deploy</translation>
+    </message>
+    <message>
+        <source>%1 (%2 in Git, %3 in the castle)</source>
+        <comment>a field and its two values</comment>
+        <translation>%1 (%2 in Git, %3 nel castello)</translation>
+    </message>
+    <message>
+        <source>Make the castle and Git agree, or choose a side. To keep the values in Git, deploy with “--resolve git”. To use the castle&apos;s values, run</source>
+        <translation>Fai coincidere il castello e Git, oppure scegli una versione. Per tenere i valori in Git, esegui il deploy con “--resolve git”. Per usare i valori del castello, esegui</translation>
+    </message>
+    <message>
+        <source>conflict in Git, so the castle&apos;s change is not applied: %1</source>
+        <translation>conflitto in Git, quindi la modifica del castello non viene applicata: %1</translation>
+    </message>
+    <message>
+        <source>the castle&apos;s change replaces the edit in Git: %1</source>
+        <translation>la modifica del castello sostituisce quella in Git: %1</translation>
+    </message>
+    <message>
+        <source>the edit in Git is kept, and the castle&apos;s change is not applied: %1</source>
+        <translation>la modifica in Git viene mantenuta, e quella del castello non viene applicata: %1</translation>
+    </message>
+    <message>
+        <source>the deploy applies all other changes, and then fails until the conflicts are resolved</source>
+        <translation>il deploy applica tutte le altre modifiche, poi fallisce finché i conflitti non sono risolti</translation>
+    </message>
+    <message>
+        <source>an edit in Git overrides the castle: %1</source>
+        <translation>una modifica in Git prevale sul castello: %1</translation>
+    </message>
+    <message numerus="yes">
+        <source>edits in Git override %n more field(s)</source>
+        <translation>
+            <numerusform>le modifiche in Git prevalgono in %n altro campo</numerusform>
+            <numerusform>le modifiche in Git prevalgono in altri %n campi</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>its VM already exists, and is only completed</source>
+        <translation>la sua VM esiste già e viene solo completata</translation>
+    </message>
+    <message>
+        <source>%1, the volume&apos;s final backup was made %2</source>
+        <translation>%1, il backup finale del volume risale a %2</translation>
+    </message>
+    <message>
+        <source>%1, the volume is left behind; it keeps its data, but no application uses it</source>
+        <translation>%1, il volume resta inattivo; conserva i dati, ma nessuna applicazione lo usa</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n conflict(s) in Git must be resolved.</source>
+        <translation>
+            <numerusform>Va risolto %n conflitto in Git.</numerusform>
+            <numerusform>Vanno risolti %n conflitti in Git.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>the Kubernetes API server may restart</source>
+        <translation>l&apos;API server di Kubernetes può riavviarsi</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n volume(s) with a final backup</source>
+        <translation>
+            <numerusform>%n volume con un backup finale</numerusform>
+            <numerusform>%n volumi con un backup finale</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n volume(s) left behind</source>
+        <translation>
+            <numerusform>%n volume lasciato inattivo</numerusform>
+            <numerusform>%n volumi lasciati inattivi</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 is cordoned, so Longhorn builds no replica there, and the deploy may wait for that</source>
+        <translation>%1 è in cordon, quindi Longhorn non vi crea repliche, e il deploy potrebbe restare in attesa</translation>
+    </message>
+    <message>
+        <source>these volumes have their only replica on %1, and are unavailable while it restarts: %2. Stop their pods on other machines first</source>
+        <translation>questi volumi hanno l&apos;unica replica su %1 e non sono disponibili durante il suo riavvio: %2. Ferma prima i loro pod sulle altre macchine</translation>
+    </message>
+    <message>
+        <source>the API endpoint changes to %1; the pods&apos; tokens stay valid, because the cluster keeps %2 as their issuer. Export your kubeconfig again afterwards</source>
+        <translation>l&apos;endpoint dell&apos;API diventa %1; i token dei pod restano validi, perché il cluster mantiene %2 come issuer. Al termine esporta di nuovo il kubeconfig</translation>
+    </message>
+    <message>
+        <source>the volumes that are left behind still use disk space</source>
+        <translation>i volumi inattivi occupano ancora spazio su disco</translation>
+    </message>
+    <message>
+        <source>To list, attach or delete them after the deploy, run</source>
+        <translation>Per elencarli, collegarli o eliminarli dopo il deploy, esegui</translation>
+    </message>
+    <message>
+        <source>these volumes start empty: %1. They do not get the data of %2</source>
+        <translation>questi volumi partono vuoti: %1. Non ricevono i dati di %2</translation>
+    </message>
+    <message>
+        <source>If you renamed an application or a volume, attach the old volume after the deploy</source>
+        <translation>Se hai rinominato un&apos;applicazione o un volume, collega il vecchio volume dopo il deploy</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n volume(s) replaced by empty ones</source>
+        <translation>
+            <numerusform>%n volume sostituito da uno vuoto</numerusform>
+            <numerusform>%n volumi sostituiti da volumi vuoti</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The data stays in these volumes, which no application uses afterwards: %1.</source>
+        <translation>I dati restano in questi volumi, che poi nessuna applicazione userà: %1.</translation>
+    </message>
+    <message>
+        <source>The final backup of the volumes exists.</source>
+        <translation>Il backup finale dei volumi esiste.</translation>
+    </message>
+    <message>
+        <source>Longhorn&apos;s volumes keep their data. Other data on these disks is lost.</source>
+        <translation>I volumi di Longhorn conservano i dati. Gli altri dati su questi dischi vanno persi.</translation>
+    </message>
+    <message>
+        <source>Or remove the host from the Proxmox cluster (pvecm delnode), and delete its folder in /etc/pve/nodes</source>
+        <translation>Oppure rimuovi l&apos;host dal cluster Proxmox (pvecm delnode) ed elimina la sua cartella in /etc/pve/nodes</translation>
+    </message>
+    <message>
+        <source>Without an NVIDIA GPU, %1 makes the machines of “%2” reboot every 70 minutes; use it only in groups with a GPU</source>
+        <translation>Senza una GPU NVIDIA, %1 fa riavviare le macchine di “%2” ogni 70 minuti; usala solo nei gruppi con una GPU</translation>
+    </message>
+    <message>
+        <source>One core is too little for Longhorn and Flux on %1; give it two cores</source>
+        <translation>Un core non basta per Longhorn e Flux su %1; assegnale due core</translation>
+    </message>
+    <message>
+        <source>Change the address of %1</source>
+        <translation>Cambia l&apos;indirizzo di %1</translation>
+    </message>
+    <message numerus="yes">
+        <source>Change the addresses of %n machine(s)</source>
+        <translation>
+            <numerusform>Cambia l&apos;indirizzo di %n macchina</numerusform>
+            <numerusform>Cambia gli indirizzi di %n macchine</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Release the spare addresses of %1</source>
+        <translation>Libera gli indirizzi di riserva di %1</translation>
+    </message>
+    <message>
+        <source>Talos does not send NTP through an HTTP proxy, and waits for the time; set “ntp” of a network, or allow NTP in your firewall</source>
+        <translation>Talos non invia NTP attraverso un proxy HTTP e resta in attesa dell&apos;ora; imposta “ntp” in una rete, oppure consenti NTP nel firewall</translation>
+    </message>
+    <message>
+        <source>Without its config, %1 makes the machines of “%2” reboot every 70 minutes; add a Talos patch of kind ExtensionServiceConfig with the name %3, or remove the extension</source>
+        <translation>Senza la sua configurazione, %1 fa riavviare le macchine di “%2” ogni 70 minuti; aggiungi una patch di Talos di tipo ExtensionServiceConfig con il nome %3, oppure rimuovi l&apos;estensione</translation>
+    </message>
+    <message>
+        <source>the conflicts were resolved in Git</source>
+        <translation>i conflitti sono stati risolti in Git</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n change(s) of the castle conflict with edits in Git and were not applied</source>
+        <translation>
+            <numerusform>%n modifica del castello è in conflitto con le modifiche in Git e non è stata applicata</numerusform>
+            <numerusform>%n modifiche del castello sono in conflitto con le modifiche in Git e non sono state applicate</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 is suspended, so Flux does not apply its changes</source>
+        <translation>%1 è sospesa, quindi Flux non ne applica le modifiche</translation>
+    </message>
+    <message>
+        <source>the Kustomization is suspended</source>
+        <translation>la Kustomization è sospesa</translation>
+    </message>
+    <message>
+        <source>waiting for the machine to register; the Ready node %1 has the system UUID of another machine</source>
+        <translation>in attesa che la macchina si registri; il nodo Ready %1 ha l&apos;UUID di sistema di un&apos;altra macchina</translation>
+    </message>
+    <message>
+        <source>Longhorn builds no replica on a cordoned node. Uncordon it; this wait then continues</source>
+        <translation>Longhorn non crea repliche su un nodo in cordon. Togli il cordon; poi questa attesa prosegue</translation>
+    </message>
+    <message>
+        <source>The application will no longer see data written after the backup. That data stays in the volume %1, which is listed among the volumes that are left behind.</source>
+        <translation>L&apos;applicazione non vedrà più i dati scritti dopo il backup. Quei dati restano nel volume %1, che compare tra i volumi inattivi.</translation>
+    </message>
+    <message>
+        <source>Attach %1 to %2</source>
+        <comment>volume, PVC</comment>
+        <translation>Collega %1 a %2</translation>
+    </message>
+    <message>
+        <source>The application will no longer see its present data. That data stays in the volume %1, which is listed among the volumes that are left behind.</source>
+        <translation>L&apos;applicazione non vedrà più i suoi dati attuali. Quei dati restano nel volume %1, che compare tra i volumi inattivi.</translation>
+    </message>
+    <message>
+        <source>Delete the volume %1</source>
+        <translation>Elimina il volume %1</translation>
+    </message>
+    <message>
+        <source>Delete the Longhorn volume %1 (%2), with its PersistentVolume and PVC</source>
+        <translation>Elimina il volume Longhorn %1 (%2), con il suo PersistentVolume e il suo PVC</translation>
+    </message>
+    <message>
+        <source>The volume has no backup. Its data is lost.</source>
+        <translation>Il volume non ha un backup. I suoi dati vanno persi.</translation>
+    </message>
+    <message>
+        <source>Its backups are kept. Data written since %1 is lost.</source>
+        <translation>I suoi backup vengono conservati. I dati scritti dopo %1 vanno persi.</translation>
+    </message>
+    <message>
+        <source>waiting for the pod network, kube-proxy and CoreDNS to run without restarts</source>
+        <translation>in attesa che la rete dei pod, kube-proxy e CoreDNS funzionino senza riavvii</translation>
+    </message>
+    <message>
+        <source>%1 is drained, so Longhorn may not read its backup target until the node is uncordoned</source>
+        <translation>su %1 è stato eseguito il drain, quindi Longhorn potrebbe non leggere la destinazione dei backup finché non togli il cordon</translation>
+    </message>
+    <message>
+        <source>waiting for %1 to be bound to its new volume</source>
+        <translation>in attesa che %1 sia associato al nuovo volume</translation>
+    </message>
+    <message>
+        <source>%1 is not bound to its new volume, because a pod that uses it does not terminate. Make sure that the pod terminates, and try again</source>
+        <translation>%1 non è associato al nuovo volume, perché un pod che lo usa non termina. Fai in modo che il pod termini e riprova</translation>
+    </message>
+    <message>
+        <source>its backup was stopped after the failure of another volume</source>
+        <translation>il suo backup è stato fermato dopo l&apos;errore di un altro volume</translation>
+    </message>
+    <message>
+        <source>%1 is in use; remove it from the castle or from Git, and deploy first</source>
+        <translation>%1 è in uso; rimuovilo dal castello o da Git ed esegui prima il deploy</translation>
+    </message>
+    <message>
+        <source>there is no volume %1, and no volume is left behind</source>
+        <translation>il volume %1 non esiste, e non ci sono volumi inattivi</translation>
+    </message>
+    <message>
+        <source>there is no volume %1; these are left behind: %2</source>
+        <translation>il volume %1 non esiste; questi sono inattivi: %2</translation>
+    </message>
+    <message>
+        <source>%1 is not a PVC in use; deploy its application first</source>
+        <translation>%1 non è un PVC in uso; esegui prima il deploy della sua applicazione</translation>
+    </message>
+    <message>
+        <source>%1 has no PersistentVolume or no readable data; check it in the Longhorn UI</source>
+        <translation>%1 non ha un PersistentVolume o dati leggibili; controllalo nell&apos;interfaccia di Longhorn</translation>
+    </message>
+    <message>
+        <source>%1 does not fit the PVC %2. The PVC must have the same access mode and storage class, and request at most %3</source>
+        <translation>%1 non è adatto al PVC %2. Il PVC deve avere la stessa modalità di accesso e la stessa storage class, e richiedere al massimo %3</translation>
+    </message>
+    <message>
+        <source>waiting for Longhorn to delete %1</source>
+        <translation>in attesa che Longhorn elimini %1</translation>
+    </message>
+    <message>
+        <source>Longhorn has not deleted %1; check that the volume is detached, and try again</source>
+        <translation>Longhorn non ha eliminato %1; verifica che il volume sia scollegato e riprova</translation>
+    </message>
+    <message>
+        <source>waiting for the backup of %1 to start; the volume is %2</source>
+        <translation>in attesa dell&apos;inizio del backup di %1; il volume è %2</translation>
+    </message>
+    <message>
+        <source>uncordoning the nodes, so that the applications start again</source>
+        <translation>rimozione del cordon dai nodi, per far ripartire le applicazioni</translation>
+    </message>
+    <message>
+        <source>the change of %1 is incomplete, so the machine was left running or started again</source>
+        <translation>la modifica di %1 è incompleta, quindi la macchina è stata lasciata accesa o è stata riavviata</translation>
+    </message>
+    <message>
+        <source>the change of %1 is incomplete, so the node was uncordoned</source>
+        <translation>la modifica di %1 è incompleta, quindi al nodo è stato tolto il cordon</translation>
+    </message>
+    <message>
+        <source>%1 may be left cordoned</source>
+        <translation>%1 potrebbe restare in cordon</translation>
+    </message>
+    <message>
+        <source>%1 may be left stopped</source>
+        <translation>%1 potrebbe restare spenta</translation>
+    </message>
+    <message>
+        <source>%1 may be left stopped and cordoned</source>
+        <translation>%1 potrebbe restare spenta e in cordon</translation>
+    </message>
+    <message>
+        <source>To finish the change, run</source>
+        <translation>Per completare la modifica, esegui</translation>
+    </message>
+    <message>
+        <source>this deploy would leave %1 behind and start an empty volume, so nothing was done. Keep the old name, or add --allow-data-loss and attach the old volume afterwards</source>
+        <translation>questo deploy lascerebbe inattivo %1 e partirebbe con un volume vuoto, quindi non è stato fatto nulla. Mantieni il vecchio nome, oppure aggiungi --allow-data-loss e collega poi il vecchio volume</translation>
+    </message>
+    <message>
+        <source>%1 could not be reached through the proxy %2; check HTTPS_PROXY and NO_PROXY.</source>
+        <translation>Impossibile raggiungere %1 attraverso il proxy %2; controlla HTTPS_PROXY e NO_PROXY.</translation>
+    </message>
+    <message>
+        <source>the account&apos;s vCPU quota could not be read; the cluster needs %1 vCPUs</source>
+        <translation>impossibile leggere la quota di vCPU dell&apos;account; il cluster richiede %1 vCPU</translation>
+    </message>
+    <message>
+        <source>Proxmox could not start a task; try again.</source>
+        <translation>Proxmox non è riuscito ad avviare un task; riprova.</translation>
+    </message>
+    <message>
+        <source>changes VM %1</source>
+        <translation>modifica la VM %1</translation>
+    </message>
+    <message>
+        <source>asks the HA manager to move VM %1</source>
+        <translation>chiede al gestore HA di spostare la VM %1</translation>
+    </message>
+    <message>
+        <source>Point the provider&apos;s “url” at %1, or set “imageTransfer: download”.</source>
+        <translation>Fai puntare “url” del provider a %1, oppure imposta “imageTransfer: download”.</translation>
+    </message>
+    <message>
+        <source>The host %1 was removed from the Proxmox cluster, but the configs of its VMs are still in /etc/pve/nodes/%1. Save the configs of other VMs that you need, and then delete that folder as root on a host.</source>
+        <translation>L&apos;host %1 è stato rimosso dal cluster Proxmox, ma le configurazioni delle sue VM sono ancora in /etc/pve/nodes/%1. Salva le configurazioni delle altre VM che ti servono, poi elimina quella cartella come root su un host.</translation>
+    </message>
+    <message>
+        <source>the storage %1 is disabled, or restricted to other hosts than %2</source>
+        <translation>lo storage %1 è disabilitato, o riservato a host diversi da %2</translation>
+    </message>
+    <message>
+        <source>enable it for that host under Datacenter, Storage, or use another storage</source>
+        <translation>abilitalo per quell&apos;host in Datacenter, Storage, oppure usa un altro storage</translation>
+    </message>
+    <message>
+        <source>Only if the user %1 exists for Castello, also run these without the #:</source>
+        <translation>Solo se l&apos;utente %1 esiste apposta per Castello, esegui anche questi senza il #:</translation>
+    </message>
+    <message>
+        <source>Proxmox did not say whether %1 can migrate</source>
+        <translation>Proxmox non ha indicato se %1 può migrare</translation>
+    </message>
+    <message>
+        <source>%1 has snapshots on a storage that cannot migrate them (%2)</source>
+        <translation>%1 ha snapshot su uno storage che non può migrarli (%2)</translation>
+    </message>
+    <message>
+        <source>delete the snapshots of VM %1 in Proxmox first</source>
+        <translation>elimina prima gli snapshot della VM %1 in Proxmox</translation>
+    </message>
+    <message>
+        <source>an HA rule keeps %1 apart from %2, which is on %3</source>
+        <translation>una regola HA tiene %1 separata da %2, che è su %3</translation>
+    </message>
+    <message>
+        <source>choose another host, or change the rule under Datacenter, HA, Affinity Rules</source>
+        <translation>scegli un altro host, oppure cambia la regola in Datacenter, HA, Affinity Rules</translation>
+    </message>
+    <message>
+        <source>an HA rule migrates %1 together with %2</source>
+        <translation>una regola HA fa migrare %1 insieme a %2</translation>
+    </message>
+    <message>
+        <source>the HA manager is moving VM %1 away from %2 again, because an HA rule prefers another host. Change that rule and migrate again, or set the machine&apos;s host back in the castle file</source>
+        <translation>il gestore HA sta di nuovo spostando la VM %1 da %2, perché una regola HA preferisce un altro host. Cambia quella regola e ripeti la migrazione, oppure rimetti l&apos;host precedente della macchina nel file del castello</translation>
+    </message>
+    <message>
+        <source>the HA manager could not migrate VM %1 to %2; see that task&apos;s log in Proxmox</source>
+        <translation>il gestore HA non è riuscito a migrare la VM %1 su %2; consulta il log di quel task in Proxmox</translation>
+    </message>
+    <message>
+        <source>checking that the HA manager leaves VM %1 on %2</source>
+        <translation>verifica che il gestore HA lasci la VM %1 su %2</translation>
+    </message>
+    <message>
+        <source>the failed migration left disks behind: %1. %2</source>
+        <translation>la migrazione fallita ha lasciato dei dischi: %1. %2</translation>
+    </message>
+    <message>
+        <source>VM %1 was not stopped, because the Proxmox cluster has no quorum and could not change or start it afterwards; bring enough of its hosts back online</source>
+        <translation>la VM %1 non è stata fermata, perché il cluster Proxmox non ha il quorum e poi non potrebbe modificarla o avviarla; riporta online un numero sufficiente di host</translation>
+    </message>
+    <message>
+        <source>these hosts could not be checked for disks of VM %1: %2</source>
+        <translation>su questi host non è stato possibile cercare i dischi della VM %1: %2</translation>
+    </message>
+    <message>
+        <source>--resolve takes “castle” or “git”</source>
+        <translation>--resolve accetta “castle” o “git”</translation>
+    </message>
+    <message>
+        <source>left behind</source>
+        <comment>volume</comment>
+        <translation>inattivo</translation>
+    </message>
+    <message>
+        <source>in use</source>
+        <comment>volume</comment>
+        <translation>in uso</translation>
+    </message>
+    <message>
+        <source>The cluster has no Longhorn volumes.</source>
+        <translation>Il cluster non ha volumi Longhorn.</translation>
+    </message>
+    <message>
+        <source>Restores a backup into a new volume and restarts the PVC&apos;s pods on it. BACKUP is a backup&apos;s name or day; the default is the newest backup. The previous volume is left behind until you delete it.</source>
+        <translation>Ripristina un backup in un nuovo volume e vi riavvia i pod del PVC. BACKUP è il nome o il giorno di un backup; il valore predefinito è il backup più recente. Il volume precedente resta inattivo finché non lo elimini.</translation>
+    </message>
+    <message>
+        <source>List the volumes, and those left behind</source>
+        <translation>Elenca i volumi, anche quelli inattivi</translation>
+    </message>
+    <message>
+        <source>Lists the cluster&apos;s Longhorn volumes. A volume is left behind, with its data, when you remove or rename its application, or restore a backup.</source>
+        <translation>Elenca i volumi Longhorn del cluster. Un volume resta inattivo, con i suoi dati, quando rimuovi o rinomini la sua applicazione, o ripristini un backup.</translation>
+    </message>
+    <message>
+        <source>List all volumes</source>
+        <translation>Elenca tutti i volumi</translation>
+    </message>
+    <message>
+        <source>Give a PVC a volume that was left behind</source>
+        <translation>Assegna a un PVC un volume inattivo</translation>
+    </message>
+    <message>
+        <source>Binds the PVC to the volume and restarts its pods. The PVC&apos;s previous volume is left behind in turn.</source>
+        <translation>Associa il PVC al volume e ne riavvia i pod. Il volume precedente del PVC resta a sua volta inattivo.</translation>
+    </message>
+    <message>
+        <source>Give a renamed application its data</source>
+        <translation>Restituisci i dati a un&apos;applicazione rinominata</translation>
+    </message>
+    <message>
+        <source>Delete a volume that was left behind</source>
+        <translation>Elimina un volume inattivo</translation>
+    </message>
+    <message>
+        <source>Deletes the volume with its data. Its backups are kept. A volume that is in use cannot be deleted.</source>
+        <translation>Elimina il volume con i suoi dati. I suoi backup vengono conservati. Un volume in uso non può essere eliminato.</translation>
+    </message>
+    <message>
+        <source>Delete the volume of a removed application</source>
+        <translation>Elimina il volume di un&apos;applicazione rimossa</translation>
+    </message>
+    <message>
+        <source>Continue although the volumes named in the plan lose their last replica or are replaced by empty ones.</source>
+        <translation>Continua anche se i volumi indicati nel piano perdono l&apos;ultima replica o vengono sostituiti da volumi vuoti.</translation>
+    </message>
+    <message>
+        <source>Resolve conflicts with edits in the workloads repository: castle uses the castle&apos;s values, and git keeps the edits.</source>
+        <translation>Risolve i conflitti con le modifiche nel repository dei workload: castle usa i valori del castello, git mantiene le modifiche.</translation>
+    </message>
+    <message>
+        <source>To keep the cluster and start its applications again, run</source>
+        <translation>Per tenere il cluster e far ripartire le sue applicazioni, esegui</translation>
+    </message>
+    <message>
+        <source>Stopped. Running the same command again destroys the cluster.</source>
+        <translation>Interrotto. Ripetere lo stesso comando distrugge il cluster.</translation>
+    </message>
+    <message>
+        <source>Done: %1 is destroyed, and no leftover VM, disk or other resource was found. Images are kept for the next deploy.</source>
+        <translation>Fatto: %1 è distrutto, e non sono stati trovati dischi, VM o altre risorse residue. Le immagini restano per il prossimo deploy.</translation>
+    </message>
+    <message>
+        <source>Backups are unknown until Kubernetes responds.</source>
+        <translation>I backup sono sconosciuti finché Kubernetes non risponde.</translation>
+    </message>
+    <message>
+        <source>leave</source>
+        <comment>action of a plan</comment>
+        <translation>lascia</translation>
+    </message>
+    <message>
+        <source>Create the machine on %3 with %1 vCPU and %2 of memory</source>
+        <translation>Crea la macchina su %3 con %1 vCPU e %2 di memoria</translation>
+    </message>
+    <message>
+        <source>The AWS credentials are valid, and no check found an error. Creating a load balancer has no dry run, and was not checked.</source>
+        <translation>Le credenziali AWS sono valide e nessun controllo ha trovato errori. La creazione di un load balancer non ha un dry run e non è stata controllata.</translation>
+    </message>
+    <message>
+        <source>%1 is destroyed. No leftover VM, disk or other resource was found.</source>
+        <translation>%1 è distrutto. Non sono stati trovati dischi, VM o altre risorse residue.</translation>
+    </message>
+    <message>
+        <source>last backup %1</source>
+        <translation>ultimo backup %1</translation>
+    </message>
+    <message>
+        <source>Volumes left behind</source>
+        <translation>Volumi inattivi</translation>
+    </message>
+    <message>
+        <source>No volume is left behind. A volume is listed here after you remove or rename its application, or restore a backup.</source>
+        <translation>Non ci sono volumi inattivi. Un volume compare qui dopo che rimuovi o rinomini la sua applicazione, o ripristini un backup.</translation>
+    </message>
+    <message>
+        <source>These volumes keep their data, but no application uses them. The next step shows what changes.</source>
+        <translation>Questi volumi conservano i dati, ma nessuna applicazione li usa. Il passo successivo mostra cosa cambia.</translation>
+    </message>
+    <message>
+        <source>&amp;Attach…</source>
+        <translation>&amp;Collega…</translation>
+    </message>
+    <message>
+        <source>Attach to the PVC</source>
+        <translation>Collega al PVC</translation>
+    </message>
+    <message>
+        <source>No PVC is in use. Deploy an application with a volume first.</source>
+        <translation>Nessun PVC è in uso. Esegui prima il deploy di un&apos;applicazione con un volume.</translation>
+    </message>
+    <message>
+        <source>&amp;Delete…</source>
+        <translation>&amp;Elimina…</translation>
+    </message>
+    <message>
+        <source>the log of the task that destroyed VM %1 could not be read; check that its disks are gone</source>
+        <translation>impossibile leggere il log del task che ha distrutto la VM %1; verifica che i suoi dischi siano stati eliminati</translation>
     </message>
 </context>
 <context>
