@@ -22,6 +22,7 @@
 #include <QFileDialog>
 #include <QInputDialog>
 #include <QLabel>
+#include <QListWidget>
 #include <QMessageBox>
 #include <QPushButton>
 #include <QSignalSpy>
@@ -269,6 +270,38 @@ private Q_SLOTS:
         QTRY_VERIFY_WITH_TIMEOUT(message("operationMessage")
                                      .startsWith(u"tazlab: Done: Restore shop/data to the backup"),
             kLong);
+    }
+
+    void deletesTheVolumeThatTheRestoreLeftBehind()
+    {
+        QTRY_VERIFY_WITH_TIMEOUT(command("cluster.leftVolumes")->isEnabled(), kLong);
+        command("cluster.leftVolumes")->trigger();
+        QTRY_VERIFY_WITH_TIMEOUT(find<QListWidget>("leftVolumes"), kLong);
+        QCOMPARE(find<QListWidget>("leftVolumes")->count(), 1);
+        find<QPushButton>("deleteVolume")->click();
+        agree("performOperation", u"Its backups are kept"_s);
+        QTRY_VERIFY_WITH_TIMEOUT(
+            message("operationMessage").startsWith(u"tazlab: Done: Delete the volume"), kLong);
+    }
+
+    void offersBothSidesOfAConflictInGit()
+    {
+        const QString remote = workspace().session.castle().gitops.workloads->remote;
+        test::Person user(labRepositoryPath(labFolder() + u"/git"_s, remote));
+        user.change({{u"apps/tazlab/blog/blog.yaml"_s,
+            "{apiVersion: v1, kind: Namespace, metadata: {name: blog}}\n"}});
+        QVERIFY(workspace().session.change({u"Scale"_s, {{u"apps.blog.replicas"_s, u"2"_s}}}));
+        command("run.deploy")->trigger();
+        QTRY_VERIFY_WITH_TIMEOUT(find<QPushButton>("resolve-castle"), kLong);
+        QVERIFY(find<QPushButton>("resolve-git"));
+        find<QPushButton>("resolve-castle")->click();
+        QTRY_VERIFY_WITH_TIMEOUT(
+            !find<QPushButton>("resolve-castle") && find<QPushButton>("consentGo"), kLong);
+        QSignalSpy ended(&workspace().run, &RunController::runEnded);
+        find<QPushButton>("consentGo")->click();
+        QVERIFY(ended.wait(kLong));
+        QTRY_COMPARE_WITH_TIMEOUT(item(u"deployment/blog/blog"_s).replicas, 2, kLong);
+        QVERIFY(workspace().session.save());
     }
 
     void remembersOverARestartOfItsOwn()
