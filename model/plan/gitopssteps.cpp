@@ -159,6 +159,11 @@ void addGitOps(PlanDraft &draft)
     if (pushes && draft.ownership.ours.isEmpty()) {
         draft.add(makeStep(StepKind::PushWorkloads, castle), {});
         orderMachinesAfter(draft, pushed);
+        for (const Step &step : seen.trouble.isEmpty() ? QList<Step>() : draft.plan.steps) {
+            if (step.kind == StepKind::EnsureImage) { // the push will most likely fail
+                draft.addOrder(pushed, step.id);
+            }
+        }
     } else if (pushes) { // what lives is not held up by Git
         draft.add(makeStep(StepKind::PushWorkloads, castle), machinesSettled);
     }

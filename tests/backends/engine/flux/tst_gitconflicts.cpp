@@ -106,6 +106,20 @@ private Q_SLOTS:
         stage.conflictWinner.reset();
         QCOMPARE(planOf(stage).steps, {});
     }
+
+    void copiesNoImageWhileTheRepositoryIsUnusable()
+    {
+        CastleStage stage(smallCastle());
+        stage.castle.gitops = smallCastle().gitops;
+        const QString folder = stage.open()->workloads->remote.url;
+        QFile references(folder + u"/packed-refs"_s);
+        QVERIFY(references.open(QIODevice::WriteOnly) && references.write("damaged\n") > 0);
+        references.close();
+        QStringList calls;
+        stage.arrived = [&calls](const QString &call) { calls << call; };
+        CASTELLO_SAYS(deployFailure(stage), u"push-workloads");
+        QCOMPARE(calls.filter(u"download-url"_s), QStringList());
+    }
 };
 
 QTEST_GUILESS_MAIN(TestGitConflicts)
